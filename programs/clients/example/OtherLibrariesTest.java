@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.ObjectMapper;
 
-/** A program that has its own versions of the libraries that Kelp uses, and uses both. */
+/** An application that uses Kelp alongside its own versions of Kelp's dependencies. */
 class OtherLibrariesTest {
     @RegisterExtension static final KelpServer kelp = KelpServer.withBuckets("photos");
 

@@ -16,8 +16,8 @@ import org.apache.hadoop.hbase.client.TableDescriptorBuilder;
 import org.apache.hadoop.hbase.util.Bytes;
 
 /**
- * "write N" writes rows from number N on, one at a time, and prints how many there are after each that HBase has acknowledged. "check N"
- * fails unless all rows below N are there, with their values.
+ * HBase test client. "write N" writes rows one at a time starting at number N, and prints the row count after each
+ * acknowledged write. "check N" fails unless all rows below N exist with the correct values.
  */
 public class Rows {
     private static final TableName NAME = TableName.valueOf("rows");
@@ -43,7 +43,7 @@ public class Rows {
                 for (int row = first; ; row++) {
                     table.put(new Put(key(row)).addColumn(FAMILY, FAMILY, value(row)));
                     System.out.println(row + 1);
-                    // Some rows are in files when the server dies, others only in its log.
+                    // Flush so that, when the server dies, some rows are in store files and others only in the WAL.
                     if (row == first + 1000) admin.flush(NAME);
                 }
             }

@@ -18,7 +18,7 @@ import org.apache.hadoop.mapreduce.TaskType;
 import org.apache.hadoop.mapreduce.lib.output.TextOutputFormat;
 import org.apache.hadoop.mapreduce.task.TaskAttemptContextImpl;
 
-/** Hadoop's S3A: files and folders, and the output of a job that the magic committer makes visible. */
+/** Exercises Hadoop's S3A: files and folders, and job output published by the magic committer. */
 public class S3a {
     public static void main(String[] args) throws Exception {
         Configuration options = new Configuration();

@@ -23,21 +23,27 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the servers and their libraries to the jar of {@code kelp-embedded}, below {@code kelp-program/}, where the names of classes end in
- * {@code .classdata}: {@code dev.kelpfs.embedded} loads them from there, and no class loader or tool of a program mistakes them for its
- * own. The build runs it: {@code java -cp <class path> EmbeddedJar.java <jar>}.
+ * Adds the servers and their libraries to the {@code kelp-embedded} jar under {@code kelp-program/}, with class files
+ * renamed to {@code .classdata}. {@code dev.kelpfs.embedded} loads them from there, and an application's class loaders
+ * and tools do not pick them up. Run by the build: {@code java -cp <class path> EmbeddedJar.java <jar>}.
  *
- * <p>What a start needs is changed so that it takes less time: there is one Netty instead of two ({@link SharedNetty}), and lambdas are
- * classes ({@link StaticLambdas}). All else is copied as it is compressed. The same input gives the same bytes.
+ * <p>Classes needed at startup are rewritten for speed: the two copies of Netty are merged ({@link SharedNetty}), and
+ * lambdas are precompiled to classes ({@link StaticLambdas}). Everything else is copied without recompression. The
+ * output is reproducible.
  */
 final class EmbeddedJar {
     private static final String PREFIX = "kelp-program/";
     private static final String CLASS = ".class";
 
-    /** Jars that only this program needs, and those for several masters, databases and files of settings, which no test can ask for. */
+    /**
+     * Jars needed only by this tool, or for features that tests cannot enable: multiple masters, databases and
+     * configuration files.
+     */
     private static final Pattern JARS_LEFT_OUT = Pattern.compile("(commons-(codec|compress|io|lang3)|rocksdbjni|ratis|tomlj|antlr4)-.*");
 
-    /** Native code, variants of classes that only the class loaders of the JDK look for, and messages of services of Google. */
+    /**
+     * Native code, class variants that only the JDK's class loaders look up, and protobuf messages for Google services.
+     */
     private static final Pattern LEFT_OUT = Pattern.compile(String.join("|",
             ".*/", "(.*/)?module-info\\.class", ".*\\.proto",
             "(com/)?google/(api|apps|cloud|geo|logging|shopping)/.*",
@@ -54,9 +60,9 @@ final class EmbeddedJar {
         }
     }
 
-    /** By the names that they get; of several with the same name the first on the class path stays. */
+    /** Files by output name. For duplicates, the first on the class path wins. */
     private final Map<String, Source> files = new LinkedHashMap<>();
-    /** Providers of services, and the texts of licenses, which have to travel along. */
+    /** Service provider files and license texts, which must be preserved and are merged. */
     private final Map<String, Set<String>> joined = new TreeMap<>();
 
     private EmbeddedJar() {}
@@ -72,7 +78,7 @@ final class EmbeddedJar {
         try (ZipFile own = ZipFile.builder().setPath(target).get(); ZipArchiveOutputStream out =
                 new ZipArchiveOutputStream(new BufferedOutputStream(Files.newOutputStream(temporary), 1 << 20))) {
             for (ZipArchiveEntry entry : Collections.list(own.getEntriesInPhysicalOrder())) {
-                // A build that is repeated finds the jar that it made before.
+                // An incremental build sees its own previous output.
                 if (!entry.getName().startsWith(PREFIX)) out.addRawArchiveEntry(entry, own.getRawInputStream(entry));
             }
             program.writeTo(out);

@@ -5,8 +5,8 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 
 /**
- * Lets gRPC use the Netty of the HTTP servers. It brings a copy under another name, so that programs can have their own version; in a
- * program that nobody else sees the copy would only cost a tenth of a second at the start, and 5 MB.
+ * Makes gRPC use the same Netty as the HTTP servers. gRPC bundles a shaded copy so that applications can choose their
+ * own version; in an isolated class loader, that copy would only add 100 ms of startup time and 5 MB.
  */
 final class SharedNetty {
     private static final String COPY = "io/grpc/netty/shaded/io/netty/";
@@ -15,12 +15,15 @@ final class SharedNetty {
 
     private SharedNetty() {}
 
-    /** The name of a file of either. */
+    /** Maps a file name from either copy to its unshaded name. */
     static String name(String file) {
         return file.startsWith(COPY) ? OWN + file.substring(COPY.length()) : file;
     }
 
-    /** The same class with other names in its constants. Source: https://docs.oracle.com/javase/specs/jvms/se25/html/jvms-4.html */
+    /**
+     * Rewrites shaded names in a class's constant pool. Source:
+     * https://docs.oracle.com/javase/specs/jvms/se25/html/jvms-4.html
+     */
     static byte[] use(byte[] code) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(code));
         ByteArrayOutputStream changed = new ByteArrayOutputStream(code.length);
@@ -35,7 +38,7 @@ final class SharedNetty {
                 out.writeUTF(in.readUTF().replace(COPY, OWN).replace(COPY.replace('/', '.'), OWN.replace('/', '.')));
             } else {
                 out.write(in.readNBytes(length(tag)));
-                // Numbers of 8 bytes take two places.
+                // 8-byte constants occupy two slots.
                 if (tag == 5 || tag == 6) i++;
             }
         }

@@ -26,11 +26,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Writes the classes of lambdas and method references ahead of time. A JVM makes each of them when it is first used, by code that is half
- * of what it compiles in the first seconds: the servers take half a second of processor time less without that.
+ * Generates the classes for lambdas and method references ahead of time. The JVM normally generates each one on first
+ * use, with code that accounts for half of what it compiles in the first seconds; avoiding this saves the servers half
+ * a second of CPU time.
  *
- * <p>Each place where a lambda becomes an object calls a method {@code of} of a class of its own instead, whose method calls the code of
- * the lambda. Places where the JVM does more than to cast and to box are left as they are.
+ * <p>Each lambda call site is replaced with a call to {@code of} on a dedicated class, whose interface method invokes
+ * the lambda body. Call sites that need more than casting and boxing are left unchanged.
  */
 final class StaticLambdas {
     private static final ClassDesc FACTORY = ClassDesc.of("java.lang.invoke.LambdaMetafactory");
@@ -48,16 +49,16 @@ final class StaticLambdas {
     }
 
     /**
-     * One place where a lambda becomes an object.
+     * A lambda call site.
      *
-     * @param factory what it takes from its surroundings, and the interface that it implements
-     * @param method the name of the method of that interface
-     * @param erased the type of that method without type arguments
-     * @param actual the same with them
-     * @param code what is called
+     * @param factory the captured argument types and the implemented interface
+     * @param method name of the interface method
+     * @param erased erased type of that method
+     * @param actual instantiated type of that method
+     * @param code the implementation method
      */
     private record Site(MethodTypeDesc factory, String method, MethodTypeDesc erased, MethodTypeDesc actual, DirectMethodHandleDesc code) {
-        /** Empty if there is none, or none that can be written ahead. */
+        /** Returns the element's call site, or empty if it has none that can be precompiled. */
         static Optional<Site> in(CodeElement element) {
             if (!(element instanceof InvokeDynamicInstruction call)) return Optional.empty();
             DirectMethodHandleDesc bootstrap = call.bootstrapMethod();
@@ -67,12 +68,12 @@ final class StaticLambdas {
                     (MethodTypeDesc) about.get(2), (DirectMethodHandleDesc) about.get(1))).filter(Site::isSimple);
         }
 
-        /** The parameters of its code, with the object that it is called on. */
+        /** Returns the implementation method's type, including the receiver. */
         MethodTypeDesc target() {
             return code.invocationType();
         }
 
-        /** Whether casts and boxes are all that lies between the method and its code. */
+        /** Returns whether casting and boxing suffice to adapt the interface method to its implementation. */
         boolean isSimple() {
             int captured = factory.parameterCount();
             MethodTypeDesc target = target();
@@ -98,7 +99,11 @@ final class StaticLambdas {
         }
     }
 
-    /** @return the changed class and the new ones beside it, by their internal names; empty if there is nothing to change */
+    /**
+     * Precompiles a class's lambdas.
+     *
+     * @return the rewritten class and the generated ones, by internal name; empty if there is nothing to change
+     */
     Map<String, byte[]> write(byte[] original) {
         ClassModel model = format.parse(original);
         Map<String, byte[]> written = new TreeMap<>();
@@ -148,14 +153,14 @@ final class StaticLambdas {
         return written;
     }
 
-    /** Whether its code is a static method that the compiler has made for it. */
+    /** Returns whether the implementation is a compiler-generated static lambda method of this class. */
     private static boolean isOwn(ClassModel model, Site site) {
         DirectMethodHandleDesc.Kind kind = site.code().kind();
         boolean isStatic = kind == DirectMethodHandleDesc.Kind.STATIC || kind == DirectMethodHandleDesc.Kind.INTERFACE_STATIC;
         return isStatic && site.code().owner().equals(model.thisClass().asSymbol()) && site.code().methodName().startsWith("lambda$");
     }
 
-    /** A static method of the class itself that calls what may be closed to others. */
+    /** Adds a static bridge method to the host class, for a target that other classes may not be able to access. */
     private static void bridge(ClassBuilder type, String name, Site site, boolean isInterface) {
         MethodTypeDesc target = site.target();
         int access = isInterface ? ClassFile.ACC_PUBLIC : 0;

@@ -22,25 +22,25 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /**
- * Writes all jars of the class path as one jar, the whole program, and native code into the directory {@code native} beside it.
- * Entries are copied as they are compressed, which takes a tenth of the time of compressing them again. The build runs it:
- * {@code java -cp <class path> ProgramJar.java <new jar> <jar of this module>}.
+ * Merges all jars on the class path into a single application jar, and writes native libraries to the {@code native}
+ * directory next to it. Entries are copied in compressed form, which is ten times faster than recompressing them. The
+ * build runs it as {@code java -cp <class path> ProgramJar.java <new jar> <jar of this module>}.
  *
- * <p>Of several entries with the same name the first on the class path stays, as for a class loader. Only providers of services and the
- * texts of licenses are joined: those texts have to travel along.
+ * <p>When entries share a name, the first on the class path wins, as with a class loader. Only service provider files
+ * and license texts are concatenated; the licenses must be redistributed.
  */
 final class ProgramJar {
     private static final Pattern LEFT_OUT = Pattern.compile(String.join("|",
             ".*/", // directories
             "(.*/)?module-info\\.class",
-            // Native code for systems on which no server runs; of RocksDB 10 to 20 MB each.
+            // Native code for platforms that servers do not run on; 10 to 20 MB each for RocksDB.
             "librocksdbjni-(linux32|linux-ppc64le|linux-s390x|linux-riscv64|osx-x86_64|win64).*",
             "META-INF/native/.*(windows|osx_x86_64).*",
             "org/jline/nativ/(Windows|FreeBSD|Mac/x86|Linux/(arm/|armv|ppc|x86/)).*",
-            // Messages and services that gRPC brings along.
+            // Messages and services bundled with gRPC.
             "(com/)?google/(api|apps|cloud|geo|logging|longrunning|shopping|type|rpc/context)/.*",
             "io/grpc/(binarylog|channelz)/.*",
-            // Parts of Netty for protocols that no server speaks, in both of its copies.
+            // Netty code for protocols that no server uses, in both the plain and the shaded Netty.
             "io/(grpc/netty/shaded/io/)?netty/handler/codec/(rtsp|serialization|spdy|json|bytes|string)/.*",
             "io/(grpc/netty/shaded/io/)?netty/handler/codec/http/(websocketx|multipart|cors|cookie)/.*",
             "io/grpc/netty/shaded/io/netty/handler/codec/(compression|socks.*)/.*",
@@ -49,10 +49,13 @@ final class ProgramJar {
             ".*\\.proto",
             "META-INF/(MANIFEST\\.MF|INDEX\\.LIST|[^/]*\\.(SF|RSA|DSA)|(maven|native-image)/.*)"));
 
-    /** Large libraries of native code lie beside the jar: a process would have to write them to a disk first, at every start. */
+    /**
+     * Large native libraries are placed next to the jar; otherwise the process would have to extract them to disk on
+     * every start.
+     */
     private static final Pattern NATIVE = Pattern.compile("(META-INF/native/)?lib(rocksdbjni|io_grpc_netty_shaded_netty_tcnative).*");
 
-    /** Ratis brings copies of gRPC, Netty and Guava; the messages of masters go over ours, so it needs little of them. */
+    /** Ratis shades gRPC, Netty and Guava. Master traffic uses our own transport, so little of that code is needed. */
     private static final Pattern RATIS_JAR = Pattern.compile("ratis-.*");
     private static final Pattern RATIS_LEFT_OUT = Pattern.compile(String.join("|",
             "META-INF/native/.*",
@@ -74,7 +77,7 @@ final class ProgramJar {
     private final Set<String> written = new HashSet<>();
     private final Map<String, List<String>> joined = new TreeMap<>();
 
-    /** Where native code goes. */
+    /** Output directory for native libraries. */
     private final Path libraries;
 
     private ProgramJar(JarWriter out, Path libraries) {
@@ -120,17 +123,17 @@ final class ProgramJar {
     }
 
     /**
-     * One entry of a jar, as it is packed.
+     * A jar entry in its compressed form.
      *
      * @param method 0 for stored, 8 for deflated
-     * @param bytes when it is unpacked
+     * @param bytes uncompressed size
      */
     private record JarEntry(String name, int method, int crc, int bytes, ByteBuffer packed) {
         private static final int DIRECTORY_END = 0x06054b50;
         private static final int DIRECTORY_END_BYTES = 22;
         private static final int MOST_ENTRIES = 0xffff;
 
-        /** Source: https://pkware.cachefly.net/webdocs/casestudies/APPNOTE.TXT, 4.3. */
+        /** Reads all entries of a jar. Source: https://pkware.cachefly.net/webdocs/casestudies/APPNOTE.TXT, 4.3. */
         static List<JarEntry> all(Path jar) throws IOException {
             ByteBuffer file;
             try (FileChannel channel = FileChannel.open(jar)) {
@@ -172,13 +175,13 @@ final class ProgramJar {
         }
     }
 
-    /** Writes a jar whose entries have no time, so that the same input always gives the same jar. */
+    /** Writes a jar with fixed entry timestamps, so that the build is reproducible. */
     private static final class JarWriter implements Closeable {
         private static final int ENTRY = 0x04034b50;
         private static final int DIRECTORY_ENTRY = 0x02014b50;
         private static final short VERSION = 20;
         private static final short UTF_8_NAMES = 0x800;
-        /** The first day of 1980, before which the format has none. */
+        /** January 1, 1980, the earliest date that the format can represent. */
         private static final int NO_TIME = 0x21 << 16;
 
         private final BufferedOutputStream out;

@@ -6,7 +6,10 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import org.apache.hadoop.conf.Configuration;
 
-/** Another name of {@link KelpAbstractFileSystem}, for configurations that set {@code fs.AbstractFileSystem.seaweedfs.impl}. */
+/**
+ * An alias for {@link KelpAbstractFileSystem}, for configurations that set
+ * {@code fs.AbstractFileSystem.seaweedfs.impl}.
+ */
 public class SeaweedAbstractFileSystem extends KelpAbstractFileSystem {
     /** Called by Hadoop. */
     public SeaweedAbstractFileSystem(URI uri, Configuration configuration) throws IOException, URISyntaxException {

@@ -2,5 +2,5 @@ package seaweed.hdfs;
 
 import dev.kelpfs.hadoop.KelpFileSystem;
 
-/** Another name of {@link KelpFileSystem}, for configurations that set {@code fs.seaweedfs.impl}. */
+/** An alias for {@link KelpFileSystem}, for configurations that set {@code fs.seaweedfs.impl}. */
 public class SeaweedFileSystem extends KelpFileSystem {}

@@ -1,4 +1,4 @@
-/** The class names of SeaweedFS's Hadoop client, so that configurations which name them work with this one, too. */
+/** The class names used by SeaweedFS's Hadoop client, so that existing configurations also work with Kelp. */
 @NullMarked
 package seaweed.hdfs;
 

@@ -1,17 +1,17 @@
 package dev.kelpfs.content;
 
 /**
- * A byte range of a body.
+ * A byte range of a response body.
  *
- * @param start offset of its first byte
- * @param length bytes, 1 or more
+ * @param start offset of the first byte
+ * @param length length in bytes, at least 1
  */
 public record BodyRange(long start, long length) {
     public BodyRange {
         if (start < 0 || length < 1) throw new IllegalArgumentException("invalid range: length " + length + ", start " + start);
     }
 
-    /** Value of {@code Content-Range} for a body of {@code total} bytes. */
+    /** Returns the {@code Content-Range} value for a body of {@code total} bytes. */
     public String contentRange(long total) {
         return "bytes " + start + "-" + (start + length - 1) + "/" + total;
     }

@@ -4,11 +4,14 @@ import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import java.util.Optional;
 
-/** Parses parameters that are true or false, as Go does. Pure. */
+/** Parses boolean parameters the way Go does. Stateless. */
 public final class BooleanParameter {
     private BooleanParameter() {}
 
-    /** Whether a text means true; every other text is false. For reads, where a wrong value costs nothing. */
+    /**
+     * Returns whether the text parses as true; anything else counts as false. Intended for reads, where a bad value is
+     * harmless.
+     */
     public static boolean isTrue(String text) {
         return switch (text) {
             case "1", "t", "T", "TRUE", "true", "True" -> true;
@@ -16,7 +19,7 @@ public final class BooleanParameter {
         };
     }
 
-    /** Whether a text means false; an empty one does not. */
+    /** Returns whether the text parses as false; the empty string does not. */
     public static boolean isFalse(String text) {
         return switch (text) {
             case "0", "f", "F", "FALSE", "false", "False" -> true;
@@ -25,7 +28,7 @@ public final class BooleanParameter {
     }
 
     /**
-     * The value of a parameter that changes what a request does.
+     * Strictly parses a parameter that changes the effect of a request.
      *
      * @return empty if the parameter is missing or empty
      * @throws HttpException 400 if it is neither true nor false

@@ -3,19 +3,19 @@ package dev.kelpfs.content;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Parses the {@code Range} header of a request, for a body of known length. Signs in numbers are refused. */
+/** Parses the {@code Range} header of a request against a body of known length. Signed numbers are rejected. */
 public final class ByteRanges {
-    /** More ranges than this in one request are refused. */
+    /** Maximum number of ranges per request. */
     public static final int MAX_RANGES = 1000;
 
     private static final String UNIT = "bytes=";
-    /** Stands for a missing number. */
+    /** Sentinel for an omitted number. */
     private static final long ABSENT = -1;
     private static final long MALFORMED = -2;
 
     private ByteRanges() {}
 
-    /** The result of a {@code Range} header. */
+    /** The result of parsing a {@code Range} header. */
     public sealed interface Requested {
         /** The whole body: 200. */
         record Whole() implements Requested {}
@@ -23,20 +23,25 @@ public final class ByteRanges {
         /** One range: 206. */
         record One(BodyRange range) implements Requested {}
 
-        /** Several ranges in the order of the request, together no longer than the body: 206 {@code multipart/byteranges}. */
+        /**
+         * Multiple ranges in request order, whose total length does not exceed the body: 206
+         * {@code multipart/byteranges}.
+         */
         record Several(List<BodyRange> ranges) implements Requested {
             public Several {
                 ranges = List.copyOf(ranges);
             }
         }
 
-        /** 416. */
+        /** No satisfiable range: 416. */
         record Unsatisfiable() implements Requested {}
     }
 
     /**
-     * @param header value of {@code Range}, empty if there is none
-     * @param total bytes of the whole body
+     * Parses a {@code Range} header.
+     *
+     * @param header the header value, or empty if absent
+     * @param total length of the whole body in bytes
      */
     public static Requested parse(String header, long total, RangeRules rules) {
         if (header.isEmpty()) return new Requested.Whole();
@@ -56,7 +61,7 @@ public final class ByteRanges {
             if (isMalformed(first, last) || ++items > MAX_RANGES) {
                 return rules == RangeRules.SINGLE ? new Requested.Whole() : new Requested.Unsatisfiable();
             }
-            // RFC 9110: if there is less than that, the end is all there is, which may be nothing.
+            // RFC 9110: a suffix range longer than the body selects the whole body, even if it is empty.
             if (total == 0 && first == ABSENT && last > 0) return new Requested.Whole();
             long from = first == ABSENT ? Math.max(0, total - last) : first;
             long to = first == ABSENT || last == ABSENT ? total : Math.min(last, total - 1) + 1;
@@ -77,7 +82,7 @@ public final class ByteRanges {
         return first == MALFORMED || last == MALFORMED || (first == ABSENT && last == ABSENT) || (last != ABSENT && first > last);
     }
 
-    /** Decimal digits only; a number too large for a long is the largest long. */
+    /** Parses decimal digits, saturating at {@code Long.MAX_VALUE}. */
     private static long number(String digits) {
         if (digits.isEmpty()) return ABSENT;
         long value = 0;

@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Collects a known number of bytes in memory. For one thread. */
+/** Collects a known number of bytes in memory. Not thread-safe. */
 final class CollectingSink implements BodySink {
     private final ByteBuffer collected;
 

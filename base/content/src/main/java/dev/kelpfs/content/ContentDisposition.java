@@ -3,8 +3,8 @@ package dev.kelpfs.content;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Builds the header {@code Content-Disposition} of a response: {@code inline} or {@code attachment} and the file name
- * as a plain token, a quoted string, or {@code filename*=utf-8''...} when it has other than printable ASCII characters.
+ * Builds the {@code Content-Disposition} response header: {@code inline} or {@code attachment}, followed by the file
+ * name as a token, a quoted string, or {@code filename*=utf-8''...} if it is not all printable ASCII.
  *
  * <p>Source: docs/protocol/volume-server.md, Reading a file.
  */
@@ -14,7 +14,11 @@ public final class ContentDisposition {
 
     private ContentDisposition() {}
 
-    /** @param attachment whether browsers save the file instead of showing it */
+    /**
+     * Returns the header value for a file name.
+     *
+     * @param attachment whether browsers should download the file instead of displaying it
+     */
     public static String of(boolean attachment, String name) {
         String start = attachment ? "attachment; filename" : "inline; filename";
         boolean token = true;
@@ -30,7 +34,10 @@ public final class ContentDisposition {
         return c < TOKEN.length && TOKEN[c];
     }
 
-    /** Printable ASCII without spaces and separators. A table, because it is used for every character of every file name. */
+    /**
+     * Builds the lookup table of token characters: printable ASCII except spaces and separators. It is consulted for
+     * every character of every file name.
+     */
     private static boolean[] tokenCharacters() {
         boolean[] token = new boolean[0x7f];
         for (int c = ' ' + 1; c < token.length; c++) token[c] = "()<>@,;:\\\"/[]?=".indexOf(c) < 0;

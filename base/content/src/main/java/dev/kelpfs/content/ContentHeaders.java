@@ -4,7 +4,7 @@ import dev.kelpfs.http.Response;
 import dev.kelpfs.http.media.TypesByExtension;
 import io.netty.util.AsciiString;
 
-/** Sets the headers that describe a file in the response to a read. Safe for all threads. */
+/** Sets the response headers that describe a file being read. Thread-safe. */
 public final class ContentHeaders {
     private static final AsciiString LAST_MODIFIED = AsciiString.cached("Last-Modified");
     private static final AsciiString ACCEPT_RANGES = AsciiString.cached("Accept-Ranges");
@@ -17,19 +17,19 @@ public final class ContentHeaders {
 
     private ContentHeaders() {}
 
-    /** Sets {@code Last-Modified}; 0 and years above 9999 have none. */
+    /** Sets {@code Last-Modified}, unless the time is 0 or after the year 9999. */
     public static void lastModified(Response response, long epochSeconds) {
         if (epochSeconds == 0 || epochSeconds > LAST_DATE_EPOCH_SECONDS) return;
         response.header(LAST_MODIFIED, DATES.text(epochSeconds));
     }
 
     /**
-     * Sets {@code Content-Type}, {@code Accept-Ranges} and {@code Content-Disposition}, and the headers requested in
-     * the query. An existing disposition is kept.
+     * Sets {@code Content-Type}, {@code Accept-Ranges}, {@code Content-Disposition} and any header overrides from the
+     * query. An existing disposition is kept.
      *
-     * @param name of the file; empty for none
-     * @param mime stored media type; if it is empty or {@code application/octet-stream} the name's extension decides,
-     *     and without one the header is not set, and {@link RangeResponses} guesses the type from the data
+     * @param name the file name, or empty if none
+     * @param mime the stored media type; if empty or {@code application/octet-stream}, the type is derived from the
+     *     file extension; failing that, the header is left unset and {@link RangeResponses} sniffs the content
      */
     public static void typeAndName(Response response, String name, String mime, ResponseOptions options) {
         String type = mime.isEmpty() || mime.startsWith(OCTET_STREAM) ? TypesByExtension.ofName(name).orElse("") : mime;

@@ -4,25 +4,28 @@ import dev.kelpfs.http.BodySink;
 import java.io.IOException;
 
 /**
- * The content of a response, which can be sent completely or in part. For one thread at a time, which may block. The
- * receiver must close it, which frees buffers, reserved memory and open files.
+ * Response content that can be sent in full or in part. Not thread-safe; methods may block. The receiver must close it
+ * to release buffers, reserved memory and open files.
  */
 public interface ContentSource extends AutoCloseable {
-    /** Length of the whole content. */
+    /** Returns the total content length. */
     long bytes();
 
-    /** Sends exactly {@code count} bytes from offset {@code from} on. */
+    /** Sends exactly {@code count} bytes starting at offset {@code from}. */
     void writeTo(BodySink sink, long from, long count) throws IOException, InterruptedException;
 
     /**
-     * Up to {@code count} bytes from offset {@code from} on; fewer only at the end. Only for inspecting a few bytes:
-     * checksums may not be verified.
+     * Returns {@code count} bytes starting at offset {@code from}, or fewer at the end of the content. Intended only
+     * for inspecting a few bytes: checksums might not be verified.
      */
     default byte[] peek(long from, int count) throws IOException, InterruptedException {
         return CollectingSink.collect(this, from, (int) Math.min(count, bytes() - from));
     }
 
-    /** Reads the whole content into memory, verified as in {@link #writeTo}. The caller must check {@link #bytes} before. */
+    /**
+     * Reads the whole content into memory, with the same verification as {@link #writeTo}. The caller must check
+     * {@link #bytes} first.
+     */
     default byte[] readAll() throws IOException, InterruptedException {
         return CollectingSink.collect(this, 0, Math.toIntExact(bytes()));
     }

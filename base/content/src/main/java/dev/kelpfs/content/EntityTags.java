@@ -1,8 +1,8 @@
 package dev.kelpfs.content;
 
 /**
- * Parses lists of entity tags in {@code If-Match} and {@code If-None-Match}. Tags without quotes are accepted too,
- * because some clients send them.
+ * Parses the entity tag lists in {@code If-Match} and {@code If-None-Match}. Unquoted tags are also accepted, because
+ * some clients send them.
  *
  * <p>Source: RFC 9110, sections 8.8.3 and 13.1.
  */
@@ -12,12 +12,12 @@ public final class EntityTags {
     private EntityTags() {}
 
     /**
-     * Whether a list contains a tag.
+     * Returns whether a list contains a tag.
      *
-     * @param list value of the header; {@code *} matches no tag here
-     * @param tag the current one, in quotes
-     * @param weakly whether {@code W/"x"} in the list matches {@code "x"}: for {@code If-None-Match}, not for
-     *     {@code If-Match}
+     * @param list the header value; {@code *} is not treated as a wildcard here
+     * @param tag the current entity tag, quoted
+     * @param weakly whether to use weak comparison, where {@code W/"x"} matches {@code "x"}; true for
+     *     {@code If-None-Match}, false for {@code If-Match}
      */
     public static boolean contains(String list, String tag, boolean weakly) {
         if (list.equals(tag)) return true;
@@ -32,7 +32,7 @@ public final class EntityTags {
         return false;
     }
 
-    /** The next comma that is not within quotes, or the end. */
+    /** Returns the index of the next unquoted comma, or the length of the list. */
     private static int endOfTag(String list, int start) {
         boolean quoted = false;
         for (int i = start; i < list.length(); i++) {

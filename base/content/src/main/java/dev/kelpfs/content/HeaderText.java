@@ -3,8 +3,8 @@ package dev.kelpfs.content;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Converts header values. Clients and SeaweedFS send UTF-8, while the module {@code http} has one char for each
- * byte. ASCII text is returned without a copy.
+ * Converts header values between UTF-8, which clients and SeaweedFS send, and the one-char-per-byte form that the
+ * {@code http} module uses. ASCII text is returned without copying.
  */
 public final class HeaderText {
     private HeaderText() {}

@@ -6,8 +6,8 @@ import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * Caches formatted {@code Last-Modified} dates, because formatting one takes longer than all other headers together.
- * Safe for all threads.
+ * Caches formatted {@code Last-Modified} dates, because formatting one costs more than all other headers combined.
+ * Thread-safe.
  */
 final class HttpDateCache {
     private static final int SLOTS = 1024;

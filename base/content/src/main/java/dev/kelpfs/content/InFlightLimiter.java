@@ -12,15 +12,15 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
- * Limits the requests in flight, by their bytes and by their number. A request waits while those in flight have more bytes than the limit;
- * below the limit it is admitted whatever its size. Those that wait are admitted in their order. A limit of 0 admits all. Safe for all
- * threads.
+ * Limits in-flight requests by total bytes and by count. A request waits while the in-flight bytes exceed the limit;
+ * otherwise it is admitted regardless of its size. Waiters are admitted in FIFO order. A limit of 0 means unlimited.
+ * Thread-safe.
  *
- * <p>Source: docs/protocol/volume-server.md, Transfers in flight.
+ * <p>Source: docs/protocol/volume-server.md, In-flight limits.
  */
 public final class InFlightLimiter {
     private static final int TOO_MANY_REQUESTS = 429;
-    /** Status of abandoned requests in metrics; no client receives it. */
+    /** Status recorded in metrics for abandoned requests; never reaches a client. */
     private static final int CLIENT_LEFT = 499;
     /** Interval at which a waiting request checks whether its client is still connected. */
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -34,7 +34,7 @@ public final class InFlightLimiter {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition decreased = lock.newCondition();
 
-    /** The requests that wait, by an object for each. The following are guarded by {@code lock}. */
+    /** One token per waiting request. This field and the following are guarded by {@code lock}. */
     @GuardedBy("lock")
     private final Deque<Object> waiting = new ArrayDeque<>();
     @GuardedBy("lock")
@@ -42,14 +42,16 @@ public final class InFlightLimiter {
     @GuardedBy("lock")
     private int inFlight;
 
-    /** Limits only the bytes. */
+    /** Creates a limiter that limits only bytes. */
     public InFlightLimiter(long limitBytes, Duration maxWait, Runnable onWait) {
         this(limitBytes, 0, maxWait, onWait);
     }
 
     /**
-     * @param limitRequests largest number of requests
-     * @param maxWait how long a request waits before it is refused
+     * Creates a limiter on both bytes and request count.
+     *
+     * @param limitRequests maximum number of in-flight requests
+     * @param maxWait how long a request may wait before it is rejected
      * @param onWait called for each request that has to wait
      */
     public InFlightLimiter(long limitBytes, int limitRequests, Duration maxWait, Runnable onWait) {
@@ -59,7 +61,7 @@ public final class InFlightLimiter {
         this.onWait = onWait;
     }
 
-    /** The bytes of a request for these limits; a body of unknown length counts as 16 MiB. */
+    /** Returns the bytes that a request counts against the limit; a body of unknown length counts as 16 MiB. */
     public static long bytesOf(Request request) {
         return request.contentLength() == Request.UNKNOWN_LENGTH ? UNKNOWN_BYTES : request.contentLength();
     }
@@ -68,7 +70,7 @@ public final class InFlightLimiter {
         return limitBytes > 0 || limitRequests > 0;
     }
 
-    /** Whether a new request would have to wait. */
+    /** Returns whether a new request would have to wait. */
     public boolean isFull() {
         lock.lock();
         try {
@@ -83,7 +85,7 @@ public final class InFlightLimiter {
         return (limitBytes > 0 && inFlightBytes > limitBytes) || (limitRequests > 0 && inFlight >= limitRequests);
     }
 
-    /** Bytes of the requests that were admitted and have not ended. */
+    /** Returns the total bytes of admitted requests that have not completed. */
     public long inFlightBytes() {
         lock.lock();
         try {
@@ -94,10 +96,10 @@ public final class InFlightLimiter {
     }
 
     /**
-     * Waits until a request is admitted, and counts it. Each successful call needs one of {@link #release}.
+     * Blocks until the request is admitted. Each successful call must be paired with {@link #release}.
      *
-     * @param abandoned polled: whether the client has disconnected; the request is refused then
-     * @throws HttpException 429 if it takes too long
+     * @param abandoned polled while waiting; returns true if the client has disconnected, which rejects the request
+     * @throws HttpException 429 on timeout
      */
     public void acquire(long bytes, BooleanSupplier abandoned) throws InterruptedException {
         lock.lockInterruptibly();
@@ -137,7 +139,11 @@ public final class InFlightLimiter {
         return limit == 0 ? Long.toString(number) : number + " of " + limit;
     }
 
-    /** @param bytes same number as in {@link #acquire} */
+    /**
+     * Releases an admitted request.
+     *
+     * @param bytes the value passed to {@link #acquire}
+     */
     public void release(long bytes) {
         lock.lock();
         try {

@@ -6,13 +6,13 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Content in memory, such as a resized image.
+ * In-memory content, such as a resized image.
  *
- * @param content must not be changed any more
+ * @param content the bytes; must not be modified afterwards
  * @param onClose called when the content is no longer needed
  */
 public record InMemoryContent(byte[] content, Runnable onClose) implements ContentSource {
-    /** Content that needs no cleanup. */
+    /** Creates content that needs no cleanup. */
     public InMemoryContent(byte[] content) {
         this(content, () -> { });
     }

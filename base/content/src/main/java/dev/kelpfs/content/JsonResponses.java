@@ -5,7 +5,7 @@ import dev.kelpfs.core.json.JsonText;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 
-/** Creates JSON responses: on one line, or indented if the query has a non-empty {@code pretty}. */
+/** Creates JSON responses: compact by default, or indented if the query has a non-empty {@code pretty} parameter. */
 public final class JsonResponses {
     private JsonResponses() {}
 
@@ -15,7 +15,7 @@ public final class JsonResponses {
         return Response.json(status, pretty ? JsonText.indented(text) : text);
     }
 
-    /** {@code {"error":"..."}}. */
+    /** Returns a response with the body {@code {"error":"..."}}. */
     public static Response error(Request request, int status, String reason) {
         return of(request, status, new JsonObject().put("error", reason));
     }

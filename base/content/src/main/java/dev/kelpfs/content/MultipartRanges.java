@@ -4,13 +4,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The boundaries and headers between the parts of a {@code multipart/byteranges} body.
+ * The boundaries and part headers of a {@code multipart/byteranges} body.
  *
- * @param total bytes of the whole file
+ * @param total size of the whole file in bytes
  * @param type media type of the file; may be empty
  */
 record MultipartRanges(List<BodyRange> ranges, long total, String boundary, String type) {
-    /** The bytes before the data of a part. */
+    /** Returns the boundary and headers that precede a part's data. */
     byte[] head(int index) {
         String text = (index == 0 ? "--" : "\r\n--") + boundary
                 + "\r\nContent-Range: " + ranges.get(index).contentRange(total)
@@ -18,12 +18,12 @@ record MultipartRanges(List<BodyRange> ranges, long total, String boundary, Stri
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** The bytes after the last part. */
+    /** Returns the closing boundary. */
     byte[] tail() {
         return ("\r\n--" + boundary + "--\r\n").getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Length of the whole body. */
+    /** Returns the length of the whole body. */
     long bytes() {
         long bytes = tail().length;
         for (int i = 0; i < ranges.size(); i++) bytes += head(i).length + ranges.get(i).length();

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Evaluates conditional request headers. {@code If-Range} is handled by {@link RangeResponses}. */
 public final class Preconditions {
-    /** The result of the conditions. */
+    /** The result of evaluating the preconditions. */
     public enum Outcome {
         /** Handle the request. */
         PROCEED,
-        /** Respond with 304: the client has this version already. */
+        /** Respond with 304: the client already has this version. */
         NOT_MODIFIED,
         /** Respond with 412 and change nothing. */
         FAILED
@@ -23,11 +23,11 @@ public final class Preconditions {
     private Preconditions() {}
 
     /**
-     * Evaluates {@code If-Match}, {@code If-Unmodified-Since}, {@code If-None-Match} and {@code If-Modified-Since} in the order of
-     * RFC 9110, section 13.2.2. Dates that cannot be read are ignored.
+     * Evaluates {@code If-Match}, {@code If-Unmodified-Since}, {@code If-None-Match} and {@code If-Modified-Since} in
+     * the order given by RFC 9110, section 13.2.2. Unparseable dates are ignored.
      *
-     * @param tag of the file as it is now, in quotes; empty if there is no file
-     * @param modifiedEpochSeconds when the file was changed; 0 if that is unknown
+     * @param tag the file's current entity tag, quoted; empty if the file does not exist
+     * @param modifiedEpochSeconds the file's modification time; 0 if unknown
      */
     public static Outcome check(Request request, String tag, long modifiedEpochSeconds) {
         HttpHeaders headers = request.headers();
@@ -47,7 +47,7 @@ public final class Preconditions {
         return unchanged ? Outcome.NOT_MODIFIED : Outcome.PROCEED;
     }
 
-    /** Whether {@code If-Match} or {@code If-Unmodified-Since} forbid an answer, so that it is 412. */
+    /** Returns whether {@code If-Match} or {@code If-Unmodified-Since} fails, requiring a 412 response. */
     public static boolean isRefused(Request request, String tag, long modifiedEpochSeconds) {
         HttpHeaders headers = request.headers();
         boolean asks = headers.contains(HttpHeaderNames.IF_MATCH) || headers.contains(HttpHeaderNames.IF_UNMODIFIED_SINCE);
@@ -55,8 +55,9 @@ public final class Preconditions {
     }
 
     /**
-     * The rule of SeaweedFS's volume server for 304: a matching {@code If-Modified-Since} is enough even if
-     * {@code If-None-Match} does not match, and {@code *} matches no tag.
+     * Returns whether to respond with 304 under the SeaweedFS volume server's rules: a matching
+     * {@code If-Modified-Since} is sufficient even if {@code If-None-Match} does not match, and {@code *} is not a
+     * wildcard.
      *
      * <p>Source: docs/protocol/volume-server.md, Reading a file.
      */
@@ -74,7 +75,7 @@ public final class Preconditions {
         return !tag.isEmpty() && (list.strip().equals("*") || EntityTags.contains(list, tag, weakly));
     }
 
-    /** All lines of a header as one list; null if there is none. */
+    /** Returns all values of a header joined by commas, or null if it is absent. */
     private static @Nullable String list(HttpHeaders headers, CharSequence name) {
         return headers.contains(name) ? String.join(",", headers.getAll(name)) : null;
     }

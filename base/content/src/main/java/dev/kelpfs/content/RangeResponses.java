@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Responds to reads with the requested part of a file: all of it, one range, several ranges, or 416. The response to
- * HEAD has the length of the whole file, except with {@link RangeRules#SINGLE}. If a file has no media type, it is
- * guessed from the first bytes. Safe for all threads.
+ * Responds to reads with the requested part of a file: the whole file, one range, multiple ranges, or 416. A HEAD
+ * response reports the full file length, except under {@link RangeRules#SINGLE}. A missing media type is sniffed from
+ * the first bytes. Thread-safe.
  *
- * <p>Supports {@code If-Range}. SeaweedFS ignores it, so that resuming a download after the file was overwritten
- * mixes both versions.
+ * <p>Supports {@code If-Range}. SeaweedFS ignores that header, so a download resumed after an overwrite mixes two
+ * versions.
  *
- * <p>All methods take a function that sets the headers of the file, {@code ETag} and {@code Last-Modified} among them. It may be
- * called more than once, with a fresh reply each time.
+ * <p>Every method takes a callback that sets the file's headers, including {@code ETag} and {@code Last-Modified}. It
+ * may be called more than once, with a new response each time.
  */
 public final class RangeResponses {
     private static final AsciiString CONTENT_TYPE = AsciiString.cached("Content-Type");
@@ -41,16 +41,20 @@ public final class RangeResponses {
     private final RangeRules rules;
     private final RandomGenerator random;
 
-    /** @param random for multipart boundaries; safe for all threads */
+    /**
+     * Creates a responder.
+     *
+     * @param random source of multipart boundaries; must be thread-safe
+     */
     public RangeResponses(RangeRules rules, RandomGenerator random) {
         this.rules = rules;
         this.random = random;
     }
 
     /**
-     * Responds with data in memory; for any thread.
+     * Responds with in-memory data. May be called from any thread.
      *
-     * @param data owned by this method from now on
+     * @param data the content; this method takes ownership
      */
     public Response of(Request request, ByteBuf data, ByteBufAllocator buffers, Consumer<Response> headers) {
         boolean transferred = false;
@@ -66,7 +70,7 @@ public final class RangeResponses {
         }
     }
 
-    /** The same, but the caller still owns the data. */
+    /** Builds the response for the requested ranges. The caller retains ownership of the data. */
     private Response ranged(Requested requested, ByteBuf data, ByteBufAllocator buffers, Consumer<Response> headers) {
         int total = data.readableBytes();
         return switch (requested) {
@@ -94,9 +98,9 @@ public final class RangeResponses {
     }
 
     /**
-     * Responds with data that is read while it is sent; for threads that may block.
+     * Responds with streamed data. May block.
      *
-     * @param content owned by this method and its reply from now on
+     * @param content the content; ownership passes to this method and the response it returns
      */
     public Response of(Request request, ContentSource content, Consumer<Response> headers) throws IOException, InterruptedException {
         boolean transferred = false;
@@ -119,7 +123,7 @@ public final class RangeResponses {
     }
 
     private Response head(Request request, long total, Consumer<Response> headers) {
-        // S3 describes the range that GET would return; elsewhere a range has no meaning for HEAD.
+        // S3 describes the range that GET would return; other servers ignore ranges on HEAD.
         String range = rules == RangeRules.SINGLE ? range(request, headers) : null;
         return switch (range == null ? new Requested.Whole() : ByteRanges.parse(range, total, rules)) {
             case Requested.One(var one) -> one(one, total, headers).headLength(one.length());
@@ -128,13 +132,17 @@ public final class RangeResponses {
         };
     }
 
-    /** The {@code Range} to use; null for the whole file, also if {@code If-Range} names another version. */
+    /**
+     * Returns the {@code Range} to apply, or null for the whole file, including when {@code If-Range} refers to a
+     * different version.
+     */
     private static @Nullable String range(Request request, Consumer<Response> headers) {
         String range = request.headers().get(HttpHeaderNames.RANGE);
         String version = request.headers().get(HttpHeaderNames.IF_RANGE);
         if (range == null || version == null) return range;
         Response current = described(OK, headers);
-        // A weak tag says only that two versions mean the same, and a date does not tell the plain form from the compressed one.
+        // A weak tag only promises semantic equivalence, and a date cannot distinguish the plain representation from
+        // the compressed one.
         boolean hasForms = current.header(HttpHeaderNames.VARY)
                 .filter(HttpHeaderNames.ACCEPT_ENCODING::contentEqualsIgnoreCase).isPresent();
         boolean same = !version.startsWith("W/") && Stream.of(HttpHeaderNames.ETAG, HttpHeaderNames.LAST_MODIFIED)
@@ -182,7 +190,7 @@ public final class RangeResponses {
         return described(PARTIAL, headers).header(CONTENT_RANGE, range.contentRange(total));
     }
 
-    /** Moves the media type of the file from the header of the response to those of the parts. */
+    /** Moves the file's media type from the response header to the part headers. */
     private MultipartRanges multipart(Response response, List<BodyRange> ranges, long total) {
         byte[] boundary = new byte[BOUNDARY_BYTES];
         random.nextBytes(boundary);

@@ -1,14 +1,13 @@
 package dev.kelpfs.content;
 
-/** How a server handles unusual {@code Range} headers. A single valid range is handled the same way by all. */
+/** Policy for unusual {@code Range} headers. A single valid range is handled identically under all policies. */
 public enum RangeRules {
     /**
-     * RFC 9110, section 14.2: ranges beyond the end are ignored; other units, an empty list, and ranges that are
-     * together longer than the body get the whole body. Malformed ranges, and lists without any satisfiable range, get
-     * 416.
+     * RFC 9110, section 14.2: ranges past the end are ignored. Other units, an empty list, and ranges whose total
+     * length exceeds the body yield the whole body. Malformed ranges and lists with no satisfiable range yield 416.
      */
     STANDARD,
 
-    /** As in S3: the same for one range; several or malformed ranges get the whole body. */
+    /** S3 behavior: a single range is handled as usual; multiple or malformed ranges yield the whole body. */
     SINGLE
 }

@@ -7,12 +7,16 @@ import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Content that is sent no faster than at a given speed, in small pieces, so that it flows evenly. */
+/** Content that is throttled to a given rate and sent in small pieces to avoid bursts. */
 public final class RateLimitedContent implements ContentSource {
     private final ContentSource content;
     private final ByteRate rate;
 
-    /** @param bytesPerSecond at least 1 */
+    /**
+     * Wraps content with a rate limit.
+     *
+     * @param bytesPerSecond the limit, at least 1
+     */
     public RateLimitedContent(ContentSource content, long bytesPerSecond, Ticker ticker) {
         this.content = content;
         this.rate = new ByteRate(bytesPerSecond, ticker);
@@ -38,7 +42,7 @@ public final class RateLimitedContent implements ContentSource {
         content.close();
     }
 
-    /** Takes no files, because these would be sent at once. */
+    /** Throttling sink. Does not accept file transfers, which would be sent in a single burst. */
     private final class Paced implements BodySink {
         private final BodySink sink;
 

@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * Query parameters of a read that change the headers of the response.
+ * Query parameters that override the response headers of a read.
  *
- * @param attachment {@code dl}: browsers save the file instead of showing it
- * @param headers values of the parameters {@code response-*}, by header name
+ * @param attachment the {@code dl} parameter: browsers download the file instead of displaying it
+ * @param headers values of the {@code response-*} parameters, keyed by header name
  */
 public record ResponseOptions(boolean attachment, Map<String, String> headers) {
-    /** No changes. */
+    /** No overrides. */
     public static final ResponseOptions NONE = new ResponseOptions(false, Map.of());
 
     private static final String START = "response-";
@@ -37,7 +37,12 @@ public record ResponseOptions(boolean attachment, Map<String, String> headers) {
         return BooleanParameter.isTrue(query.first("dl").orElse("")) ? new ResponseOptions(true, named.headers) : named;
     }
 
-    /** The headers that parameters {@code response-*} set. @param names of all parameters @param value gives the first value of one */
+    /**
+     * Parses the header overrides in the {@code response-*} parameters.
+     *
+     * @param names all parameter names
+     * @param value returns the first value of a parameter
+     */
     public static ResponseOptions of(Collection<String> names, UnaryOperator<String> value) {
         Map<String, String> headers = Map.of();
         for (String name : names) {

@@ -1,11 +1,11 @@
 /**
- * Shared HTTP features of all file servers: responses with byte ranges ({@link dev.kelpfs.content.RangeResponses}),
- * conditional requests ({@link dev.kelpfs.content.Preconditions}), headers that describe a file
- * ({@link dev.kelpfs.content.ContentHeaders}) and limits on transfers ({@link dev.kelpfs.content.InFlightLimiter}). The
- * content of a response is a {@link dev.kelpfs.content.ContentSource}. Compression is in {@code gzip}, uploads are in
+ * HTTP features shared by all file servers: byte-range responses ({@link dev.kelpfs.content.RangeResponses}),
+ * conditional requests ({@link dev.kelpfs.content.Preconditions}), file headers
+ * ({@link dev.kelpfs.content.ContentHeaders}) and transfer limits ({@link dev.kelpfs.content.InFlightLimiter}).
+ * Response content is a {@link dev.kelpfs.content.ContentSource}. Compression is in {@code gzip} and upload parsing in
  * {@code upload}.
  *
- * <p>This module depends on HTTP, not on volumes, entries or permissions.
+ * <p>This module depends on HTTP but not on volumes, entries or permissions.
  */
 @NullMarked
 package dev.kelpfs.content;

@@ -27,7 +27,7 @@ class ByteRangesTest {
         assertThat(ByteRanges.parse(header, 16, RangeRules.STANDARD)).isInstanceOf(Requested.Unsatisfiable.class);
     }
 
-    /** A program that gets nothing with a 200 takes the file for empty. */
+    /** A client that receives a 200 with an empty body would assume that the file is empty. */
     @ParameterizedTest
     @ValueSource(strings = {"bytes", "bytes:0-1", "items=0-1", "bytes=0-10,5-15", "bytes=", "bytes= , ", "bytes=0-,0-,0-"})
     void whatAsksForMoreThanTheFileGetsAllOfIt(String header) {
@@ -55,7 +55,7 @@ class ByteRangesTest {
         assertThat(ByteRanges.parse(header, 10, RangeRules.SINGLE).getClass().getSimpleName()).isEqualTo(single);
     }
 
-    /** A download of the last bytes of an empty file is the whole file, not an error. */
+    /** A suffix range of an empty file returns the whole file, not an error. */
     @Test
     void theEndOfNothingIsNothing() {
         for (RangeRules rules : List.of(RangeRules.STANDARD, RangeRules.SINGLE)) {

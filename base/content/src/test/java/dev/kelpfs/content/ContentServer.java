@@ -17,7 +17,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.InstantSource;
 import java.util.List;
 
-/** A real HTTP server with a few routes, and a client for it. */
+/** A real HTTP server with the given routes, plus a client for it. */
 public final class ContentServer implements AutoCloseable {
     private final HttpRuntime runtime;
     private final HttpServer server;
@@ -29,7 +29,11 @@ public final class ContentServer implements AutoCloseable {
                 HttpServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))), routes.build());
     }
 
-    /** @param headers names and values in turn */
+    /**
+     * Sends a request.
+     *
+     * @param headers alternating names and values
+     */
     public HttpResponse<String> send(String method, String path, String body, String... headers)
             throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://localhost:" + server.port() + path))

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class RateLimitedContentTest {
     private static final int PIECE_BYTES = 1000;
 
-    /** Time that passes only while somebody sleeps. */
+    /** A fake ticker that advances only on sleep. */
     private static final class Time implements Ticker {
         private long nanos = 1;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Conditions, ranges and headers together, as a server of files uses them. */
+/** Tests preconditions, ranges and headers together, the way a file server uses them. */
 class ReadResponsesTest {
     private static final String TAG = "\"a,b\"";
     private static final long MODIFIED = 1_700_000_000;

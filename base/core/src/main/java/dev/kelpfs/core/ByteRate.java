@@ -8,24 +8,28 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 
 /**
- * Limits the bytes per second over all threads that use it. Each call waits until the bytes before it are due. Unused time is lost. Safe
- * for all threads.
+ * A bytes-per-second rate limiter shared by all calling threads. Each call waits until the preceding bytes have been
+ * paid for. Idle time does not accumulate as burst credit. Thread-safe.
  */
 public final class ByteRate {
     private final long bytesPerSecond;
     private final Ticker ticker;
-    /** When the next bytes may be sent; guarded by this. */
+    /** Earliest time at which the next bytes may be sent. */
     @GuardedBy("this")
     private long dueNanos;
 
-    /** @param bytesPerSecond 0 for no limit */
+    /**
+     * Creates a rate limiter.
+     *
+     * @param bytesPerSecond the limit, or 0 for unlimited
+     */
     public ByteRate(long bytesPerSecond, Ticker ticker) {
         this.bytesPerSecond = bytesPerSecond;
         this.ticker = ticker;
         this.dueNanos = ticker.nanos();
     }
 
-    /** Counts these bytes, and waits until they may be sent. */
+    /** Accounts for the given bytes and blocks until they may be sent. */
     public void take(long bytes) throws InterruptedException {
         if (bytesPerSecond == 0) return;
         long wait;
@@ -38,7 +42,7 @@ public final class ByteRate {
         if (wait > 0) ticker.sleep(Duration.ofNanos(wait));
     }
 
-    /** The same content, read at this rate. */
+    /** Wraps a stream so that reads are throttled to this rate. */
     public InputStream limit(InputStream content) {
         if (bytesPerSecond == 0) return content;
         return new FilterInputStream(content) {

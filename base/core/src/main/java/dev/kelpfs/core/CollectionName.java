@@ -3,20 +3,20 @@ package dev.kelpfs.core;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Name of a collection, a group of volumes that can be deleted together. It becomes part of file names
- * ({@code pictures_7.dat}), so characters that a file name cannot hold are refused. The empty name is the default
- * collection.
+ * The name of a collection, a group of volumes that can be deleted together. It becomes part of file names
+ * ({@code pictures_7.dat}), so characters that are invalid in file names are rejected. The empty name denotes the
+ * default collection.
  */
 public record CollectionName(String text) implements Comparable<CollectionName> {
     public static final CollectionName DEFAULT = new CollectionName("");
 
-    /** Longest name, in bytes of UTF-8; leaves room for the volume id and a suffix in a file name of 255 bytes. */
+    /** Maximum name length in UTF-8 bytes. Leaves space for the volume id and a suffix in a 255-byte file name. */
     public static final int MAX_BYTES = 200;
 
     private static final int SHOWN_CHARS = 40;
 
     public CollectionName {
-        // Short names need no encoding: one char is at most 3 bytes of UTF-8.
+        // Skip encoding for short names: one char is at most 3 bytes of UTF-8.
         if (text.length() > MAX_BYTES / 3 && (text.length() > MAX_BYTES || text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES)) {
             throw new IllegalArgumentException("collection name exceeds " + MAX_BYTES + " bytes: \"" + text.substring(0, SHOWN_CHARS).replaceAll("\\p{Cntrl}", "?") + "...\" (" + text.length() + " characters)");
         }

@@ -3,8 +3,8 @@ package dev.kelpfs.core;
 import java.io.IOException;
 
 /**
- * What was asked for is not possible in the present state of a file or directory. The message says why, and may be shown to whoever asked:
- * it names no server and no secret.
+ * Thrown when an operation conflicts with the current state of a file or directory. The message gives the reason and is
+ * safe to return to the client: it contains no server addresses or secrets.
  */
 public final class ConflictingStateException extends IOException {
     private static final long serialVersionUID = 1;

@@ -6,23 +6,30 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The places of a server for connections. One address gets at most three quarters of them, so that no machine keeps all others out. Safe
- * for all threads.
+ * A server's connection slots. A single address may hold at most three quarters of them, so that one host cannot starve
+ * all others. Thread-safe.
  */
 public final class ConnectionPlaces {
     private final int most;
-    // Both are guarded by this.
     @GuardedBy("this")
     private final Map<InetAddress, Integer> byAddress = new HashMap<>();
     @GuardedBy("this")
     private int taken;
 
-    /** @param most connections at the same time */
+    /**
+     * Creates the slots.
+     *
+     * @param maxConnections maximum number of concurrent connections
+     */
     public ConnectionPlaces(int most) {
         this.most = most;
     }
 
-    /** Takes a place for a connection from this address. @return false if there is none */
+    /**
+     * Acquires a slot for a connection from the given address.
+     *
+     * @return false if no slot is available
+     */
     public synchronized boolean take(InetAddress from) {
         int before = byAddress.getOrDefault(from, 0);
         if (taken >= most || before >= Math.max(1, most - most / 4)) return false;
@@ -31,7 +38,7 @@ public final class ConnectionPlaces {
         return true;
     }
 
-    /** Gives back a place that was taken. */
+    /** Releases a previously acquired slot. */
     public synchronized void give(InetAddress from) {
         taken--;
         byAddress.computeIfPresent(from, (address, count) -> count == 1 ? null : count - 1);

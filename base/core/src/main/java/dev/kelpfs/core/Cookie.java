@@ -1,15 +1,15 @@
 package dev.kelpfs.core;
 
 /**
- * The random number in a file id that keeps strangers from guessing ids: it is stored in the needle and must match on
- * read, overwrite and delete.
+ * The random part of a file id, which makes ids unguessable. It is stored in the needle and must match on read,
+ * overwrite and delete.
  *
- * @param bits all 32 bits are random
+ * @param bits 32 random bits
  */
 public record Cookie(int bits) {
     private static final char[] HEX = "0123456789abcdef".toCharArray();
 
-    /** Eight lower-case hex digits. */
+    /** Returns eight lower-case hex digits. */
     @Override
     public String toString() {
         char[] digits = new char[8];

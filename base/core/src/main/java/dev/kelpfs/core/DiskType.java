@@ -3,10 +3,10 @@ package dev.kelpfs.core;
 import java.util.Locale;
 
 /**
- * Type of a disk: {@code hdd}, {@code ssd}, or any tag of an operator. In messages and on disk, the empty text stands
- * for a hard disk.
+ * A disk type: {@code hdd}, {@code ssd}, or any operator-defined tag. On the wire and on disk, the empty string denotes
+ * a hard disk.
  *
- * @param tag lower case; empty for a hard disk
+ * @param tag the lower-case tag; empty for a hard disk
  */
 public record DiskType(String tag) implements Comparable<DiskType> {
     public static final DiskType HDD = new DiskType("");
@@ -16,7 +16,7 @@ public record DiskType(String tag) implements Comparable<DiskType> {
         if (tag.equals("hdd")) tag = "";
     }
 
-    /** Name for people: {@code hdd} instead of the empty text. */
+    /** Returns the display name, which is {@code hdd} for the empty tag. */
     public String readable() {
         return tag.isEmpty() ? "hdd" : tag;
     }

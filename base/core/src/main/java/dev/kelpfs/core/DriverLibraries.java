@@ -10,32 +10,35 @@ import java.util.ServiceLoader;
 import java.util.function.Predicate;
 
 /**
- * Client libraries that only some processes need, such as those of databases: the jars in the directory {@code drivers} beside the jar
- * of the program. They are apart from it so that a process which needs none of them does not load them.
+ * Client libraries that only some processes need, such as database drivers: the jars in the {@code drivers} directory
+ * next to the application jar. They are kept separate so that processes that do not need them never load them.
  */
 public final class DriverLibraries {
-    /** What to do when a library is missing, for people. */
+    /** User-facing advice for a missing library. */
     public static final String REMEDY = "extract the Kelp drivers archive over this installation";
 
     private static final String DIRECTORY = "drivers";
 
     private DriverLibraries() {}
 
-    /** Made when it is first needed. The jars stay open as long as the process. */
+    /** Lazy holder for the class loader. The jars stay open for the life of the process. */
     private static final class Found {
         static final ClassLoader LOADER = open();
     }
 
-    /** Finds the classes of these libraries, and those of the program. Its name tells people where they are. */
+    /**
+     * Returns the class loader for driver and application classes. Its name is the driver directory, for use in
+     * messages.
+     */
     public static ClassLoader loader() {
         return Found.LOADER;
     }
 
     /**
-     * The provider of a service that fits.
+     * Returns the first service provider that matches the predicate.
      *
-     * @param what it is needed for, for people
-     * @throws IOException if there is none, or its jars cannot be used; the message says what to do
+     * @param purpose what the provider is needed for, used in error messages
+     * @throws IOException if there is no such provider or its jars cannot be loaded; the message includes a remedy
      */
     public static <P> P find(Class<P> service, Predicate<P> fits, String what) throws IOException {
         try {
@@ -53,7 +56,7 @@ public final class DriverLibraries {
         File jar = new File(System.getProperty("java.class.path").split(File.pathSeparator)[0]).getAbsoluteFile();
         File directory = new File(jar.getParentFile(), DIRECTORY);
         File[] jars = directory.listFiles((parent, name) -> name.endsWith(".jar"));
-        // Tests have them on their class path, and an installation without them finds none.
+        // The directory may be missing: tests use the class path, and drivers are optional in an installation.
         if (jars == null) jars = new File[0];
         URL[] urls = new URL[jars.length];
         for (int i = 0; i < jars.length; i++) urls[i] = url(jars[i]);

@@ -4,15 +4,15 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * Times in nanoseconds since the epoch, as most formats and messages of the cluster have them. A {@code long} lasts until the year 2262;
- * later times are not checked.
+ * Timestamps in nanoseconds since the epoch, as used by most of the cluster's formats and messages. A {@code long}
+ * overflows in the year 2262; this is not checked.
  */
 public final class EpochNanos {
     public static final long PER_SECOND = 1_000_000_000L;
 
     private EpochNanos() {}
 
-    /** What a clock says now. */
+    /** Returns the clock's current time. */
     public static long now(InstantSource clock) {
         return of(clock.instant());
     }
@@ -21,7 +21,12 @@ public final class EpochNanos {
         return of(time.getEpochSecond(), time.getNano());
     }
 
-    /** @param seconds since the epoch @param nanos that are added to them */
+    /**
+     * Combines seconds and nanoseconds into a timestamp.
+     *
+     * @param seconds seconds since the epoch
+     * @param nanos nanosecond adjustment
+     */
     public static long of(long seconds, long nanos) {
         return seconds * PER_SECOND + nanos;
     }

@@ -1,13 +1,16 @@
 package dev.kelpfs.core;
 
 /**
- * Name of one stored file: volume, key and cookie. Canonical text is {@code 3,01637037d6}: the volume id in decimal, a
- * comma, then key and cookie as 12 bytes in lower-case hex with the leading zero bytes of the key left out.
+ * Identifies a stored file by volume, key and cookie. The canonical form is {@code 3,01637037d6}: the volume id in
+ * decimal, a comma, then the 12 bytes of key and cookie in lower-case hex, omitting the key's leading zero bytes.
  *
  * <p>Source: docs/protocol/disk-format.md, File ids.
  */
 public record FileId(VolumeId volume, NeedleKey key, Cookie cookie) {
-    /** Most ids that a master gives with one request, and so the end of what may stand after the underscore of an id. */
+    /**
+     * Maximum number of ids that a master assigns per request, and therefore the exclusive upper bound of an id's
+     * {@code _delta} suffix.
+     */
     public static final int MAX_COUNT = 10_000;
 
     private static final int COOKIE_DIGITS = 8;
@@ -17,7 +20,8 @@ public record FileId(VolumeId volume, NeedleKey key, Cookie cookie) {
     /**
      * Parses {@code volume,keycookie} or {@code volume,keycookie_delta}.
      *
-     * @throws IllegalArgumentException if the text is not such an id; the message says what was expected and what came
+     * @throws IllegalArgumentException if the text is malformed; the message includes the expected form and the actual
+     *     input
      */
     public static FileId parse(String text) {
         int comma = text.indexOf(',');
@@ -28,10 +32,10 @@ public record FileId(VolumeId volume, NeedleKey key, Cookie cookie) {
     }
 
     /**
-     * Parses the part after the volume: {@code keycookie} in 9 to 24 hex digits, of which the last 8 are the cookie,
-     * and optionally {@code _delta}, a decimal number below {@link #MAX_COUNT} that is added to the key.
+     * Parses the part after the volume id: {@code keycookie} as 9 to 24 hex digits, the last 8 being the cookie,
+     * optionally followed by {@code _delta}, a decimal number below {@link #MAX_COUNT} that is added to the key.
      *
-     * @throws IllegalArgumentException if the text is not of that form
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static FileId of(VolumeId volume, String keyCookie) {
         if (keyCookie.length() <= COOKIE_DIGITS) throw badKey(keyCookie, "must be longer than 8 characters");
@@ -49,14 +53,14 @@ public record FileId(VolumeId volume, NeedleKey key, Cookie cookie) {
         return new FileId(volume, key, cookie);
     }
 
-    /** Key and cookie in the canonical form, without the volume. */
+    /** Returns the key and cookie in canonical form, without the volume id. */
     public String keyCookie() {
         String hex = key.toString();
         if (key.bits() == 0) return cookie.toString();
         return (hex.length() % 2 == 0 ? hex : "0" + hex) + cookie;
     }
 
-    /** The canonical text. */
+    /** Returns the canonical form. */
     @Override
     public String toString() {
         return volume + "," + keyCookie();

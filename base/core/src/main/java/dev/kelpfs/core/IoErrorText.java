@@ -10,11 +10,18 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.Objects;
 
-/** Describes I/O errors to people. The message of an exception about a file is often only the path, and its type tells the reason. */
+/**
+ * Formats I/O errors for users. The message of a file system exception is often just the path; the reason is only
+ * conveyed by its type.
+ */
 public final class IoErrorText {
     private IoErrorText() {}
 
-    /** @param failed an {@link IOException}, or an {@link UncheckedIOException} around one */
+    /**
+     * Returns a user-facing description of an error.
+     *
+     * @param failed an {@link IOException}, or an {@link UncheckedIOException} wrapping one
+     */
     public static String of(Exception failed) {
         Throwable known = failed instanceof UncheckedIOException ? Objects.requireNonNull(failed.getCause()) : failed;
         String message = known.getMessage() == null ? known.toString() : known.getMessage();

@@ -1,19 +1,19 @@
 package dev.kelpfs.core;
 
-/** The protocol version of Kelp and its own release. */
+/** Kelp's protocol and release versions. */
 public final class KelpVersion {
-    /** Version of SeaweedFS with which Kelp is compatible; clients and dashboards read it. */
+    /** The SeaweedFS version that Kelp is compatible with; read by clients and dashboards. */
     public static final String PROTOCOL = "4.44";
 
-    /** Largest volume of this build: offsets in an index row are 4 bytes of 8-byte units. */
+    /** Maximum volume size in this build: index entries store 4-byte offsets in 8-byte units. */
     public static final String SIZE_LIMIT = "30GB";
 
-    /** Kelp's own release. */
+    /** The Kelp release version. */
     public static final String RELEASE = "0.1.0";
 
     private KelpVersion() {}
 
-    /** {@code 30GB 4.44 kelp-0.1.0}: the form of the {@code Version} member of status answers. */
+    /** Returns the {@code Version} field of status responses, such as {@code 30GB 4.44 kelp-0.1.0}. */
     public static String full() {
         return SIZE_LIMIT + " " + PROTOCOL + " kelp-" + RELEASE;
     }

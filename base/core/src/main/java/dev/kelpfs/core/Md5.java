@@ -3,14 +3,14 @@ package dev.kelpfs.core;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** MD5, which the protocols use as a checksum, not for security. Safe for all threads. */
+/** MD5, which the protocols use as a checksum rather than for security. Thread-safe. */
 public final class Md5 {
-    /** Never updated. A copy of it costs less than a search through the providers of the Java runtime. */
+    /** Prototype that is never updated. Cloning it is cheaper than a security provider lookup. */
     private static final MessageDigest EMPTY = fromProvider();
 
     private Md5() {}
 
-    /** A new digest of nothing, for one thread. */
+    /** Returns a new, empty digest. The digest is not thread-safe. */
     public static MessageDigest start() {
         try {
             return (MessageDigest) EMPTY.clone();
@@ -19,7 +19,7 @@ public final class Md5 {
         }
     }
 
-    /** The 16 bytes of the digest. */
+    /** Returns the 16-byte digest of the data. */
     public static byte[] of(byte[] bytes) {
         return start().digest(bytes);
     }

@@ -1,15 +1,15 @@
 package dev.kelpfs.core;
 
 /**
- * Key of a needle inside its volume: an unsigned 64-bit number. Key 0 is never assigned.
+ * The key of a needle within its volume: an unsigned 64-bit number. Key 0 is never assigned.
  *
- * @param bits the key; compare and print it unsigned
+ * @param bits the key; must be compared and printed as unsigned
  */
 public record NeedleKey(long bits) implements Comparable<NeedleKey> {
     /**
-     * This key plus {@code delta}, for paths of the form {@code fid_delta}.
+     * Returns this key plus {@code delta}, for paths of the form {@code fid_delta}.
      *
-     * @throws IllegalArgumentException if the sum does not fit 64 bits
+     * @throws IllegalArgumentException if the sum overflows 64 bits
      */
     public NeedleKey plus(long delta) {
         long sum = bits + delta;
@@ -25,7 +25,7 @@ public record NeedleKey(long bits) implements Comparable<NeedleKey> {
         return Long.compareUnsigned(bits, other.bits);
     }
 
-    /** Lower-case hex without a sign. */
+    /** Returns the key as unsigned lower-case hex. */
     @Override
     public String toString() {
         return Long.toHexString(bits);

@@ -9,14 +9,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repeats an action in a thread of its own, with a pause between two turns, until it is closed. The action is interrupted then. If it
- * fails, the log says so, once until it succeeds again, and the next turn comes as usual. Safe for all threads.
+ * Runs an action repeatedly on a dedicated thread, with a delay between runs, until closed. Closing interrupts the
+ * action. A failure is logged once until the action succeeds again, and does not affect the schedule. Thread-safe.
  */
 public final class PeriodicTask implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
     private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
 
-    /** One turn. */
+    /** The action to run periodically. */
     @FunctionalInterface
     public interface Action {
         void run() throws IOException, InterruptedException;
@@ -28,19 +28,21 @@ public final class PeriodicTask implements AutoCloseable {
     private final Action action;
     private final Thread thread;
     private volatile boolean isClosed;
-    /** Guarded by this, like the next. */
+    /** This field and the next are guarded by {@code this}. */
     @GuardedBy("this")
     private boolean isPausing;
     @GuardedBy("this")
     private boolean interruptsAction = true;
-    /** Of the thread alone. */
+    /** Confined to the task's thread. */
     private boolean isFailing;
     private boolean isFirstAtOnce;
 
     /**
-     * @param what the action does, for the log, such as "removing old events"
-     * @param threads makes the thread, which ends with the task
-     * @param pause before each turn
+     * Creates a task without starting it.
+     *
+     * @param description what the action does, for log messages, such as "removing old events"
+     * @param threads creates the thread, which exits when the task is closed
+     * @param delay supplies the delay before each run
      */
     public PeriodicTask(String what, ThreadFactory threads, Ticker ticker, Supplier<Duration> pause, Action action) {
         this.what = what;
@@ -50,27 +52,28 @@ public final class PeriodicTask implements AutoCloseable {
         this.thread = threads.newThread(this::repeat);
     }
 
-    /** As the other one, with pauses of the same length. */
+    /** Creates a task with a fixed delay between runs. */
     public PeriodicTask(String what, ThreadFactory threads, Ticker ticker, Duration pause, Action action) {
         this(what, threads, ticker, () -> pause, action);
     }
 
     /**
-     * Lets the last turn come to its end; it has to look at {@link #isClosed} if it takes long. For work on disks: an interrupt may
-     * close a file that others use. Call it before the start.
+     * Lets the last run finish instead of interrupting it; a long-running action must poll {@link #isClosed}. Use this
+     * for disk I/O, where an interrupt may close a file that other threads are using. Must be called before the task is
+     * started.
      */
     public synchronized PeriodicTask withoutInterrupts() {
         interruptsAction = false;
         return this;
     }
 
-    /** Begins with a pause. */
+    /** Starts the task; the first run follows the first delay. */
     public PeriodicTask start() {
         thread.start();
         return this;
     }
 
-    /** Begins with a turn. */
+    /** Starts the task with an immediate first run. */
     public PeriodicTask startAtOnce() {
         isFirstAtOnce = true;
         return start();
@@ -85,7 +88,7 @@ public final class PeriodicTask implements AutoCloseable {
         }
     }
 
-    /** @return whether there is another turn */
+    /** Sleeps until the next run and returns whether the task should continue. */
     private boolean pause() throws InterruptedException {
         synchronized (this) {
             if (isClosed) return false;
@@ -108,30 +111,33 @@ public final class PeriodicTask implements AutoCloseable {
         } catch (IOException failed) {
             if (mustTell()) LOG.error("{} failed, will retry: {}", what, failed.getMessage());
         } catch (RuntimeException | Error bug) {
-            // An error, such as a stack that one odd directory has filled, must not end the task for good either.
+            // Not even an Error, such as a stack overflow on one pathological directory, may kill the task permanently.
             if (mustTell()) LOG.error("{} failed, will retry", what, bug);
         }
     }
 
-    /** What fails because it was interrupted is no news. */
+    /**
+     * Records a failure and returns whether to log it. Repeated failures and those caused by closing the task are not
+     * logged.
+     */
     private boolean mustTell() {
         boolean isNew = !isFailing && !isClosed;
         isFailing = true;
         return isNew;
     }
 
-    /** Whether the task has to end. */
+    /** Returns whether the task has been asked to stop. */
     public boolean isClosed() {
         return isClosed;
     }
 
-    /** Ends the task, and does not wait for it. */
+    /** Stops the task without waiting for it. */
     public synchronized void stop() {
         isClosed = true;
         if (isPausing || interruptsAction) thread.interrupt();
     }
 
-    /** Ends the task, and waits for its thread, ten seconds at most. */
+    /** Stops the task and waits up to ten seconds for its thread to exit. */
     @Override
     public void close() {
         stop();

@@ -1,8 +1,8 @@
 package dev.kelpfs.core;
 
 /**
- * The address under which clients reach a server, as its operator gives it ({@code -publicUrl}): {@code host:port}, or a whole URL such
- * as {@code https://cdn.example.org/v2}. Pure.
+ * The address at which clients reach a server, as configured by {@code -publicUrl}: either {@code host:port} or a full
+ * URL such as {@code https://cdn.example.org/v2}. Stateless.
  */
 public final class PublicUrl {
     private static final String SCHEME_END = "://";
@@ -10,25 +10,25 @@ public final class PublicUrl {
     private PublicUrl() {}
 
     /**
-     * The public URL of a path on the server.
+     * Returns the public URL of a path on the server.
      *
-     * @param scheme of addresses without one, with its {@code ://}
-     * @param target path and query; begins with a slash
+     * @param scheme the scheme, including {@code ://}, to use if the address has none
+     * @param target path and query, starting with a slash
      */
     public static String of(String scheme, String address, String target) {
         String base = hasScheme(address) ? address : scheme + address;
         return withoutSlash(base) + target;
     }
 
-    /** The same without a scheme unless the address has one, for clients that add their own. */
+    /** Like {@link #of}, but does not add a scheme; for clients that add their own. */
     public static String withoutScheme(String address, String target) {
         return withoutSlash(address) + target;
     }
 
     /**
-     * Validates the address from the command line.
+     * Validates an address given on the command line.
      *
-     * @throws IllegalArgumentException if no URL can be made of it
+     * @throws IllegalArgumentException if it cannot form a URL
      */
     public static void check(String address) {
         int start = hasScheme(address) ? address.indexOf(SCHEME_END) + SCHEME_END.length() : 0;

@@ -1,8 +1,10 @@
 package dev.kelpfs.core;
 
-/** An exception of a request that was refused. What was stored for the request can be deleted, because nothing refers to it. */
+/**
+ * Marks an exception that signals a rejected request. Data stored for the request is unreferenced and can be deleted.
+ */
 public interface Refusal {
-    /** Whether it is certain that nothing was changed. */
+    /** Returns whether the request is known to have changed nothing. */
     default boolean changedNothing() {
         return true;
     }

@@ -1,14 +1,14 @@
 package dev.kelpfs.core;
 
 /**
- * Where the copies of a volume go: text {@code xyz} asks for x copies in other data centers, y on other racks of the
- * same data center and z on other servers of the same rack, in addition to the first. One byte on disk:
- * {@code 100x + 10y + z}.
+ * The replica placement policy of a volume. {@code xyz} requests, in addition to the first replica, x replicas in other
+ * data centers, y on other racks in the same data center, and z on other servers in the same rack. Stored on disk as
+ * one byte: {@code 100x + 10y + z}.
  *
  * <p>Source: docs/protocol/disk-format.md, Replica placement.
  */
 public record ReplicaPlacement(int otherDataCenters, int otherRacks, int otherServers) {
-    /** One copy. */
+    /** A single replica. */
     public static final ReplicaPlacement SINGLE = new ReplicaPlacement(0, 0, 0);
 
     public ReplicaPlacement {
@@ -19,9 +19,10 @@ public record ReplicaPlacement(int otherDataCenters, int otherRacks, int otherSe
     }
 
     /**
-     * Parses up to three digits; shorter text is padded with zeros on the left, the empty text is 000.
+     * Parses up to three digits. Shorter input is left-padded with zeros, so the empty string means 000.
      *
-     * @throws IllegalArgumentException if there are more than three characters, anything but digits, or a value above 255
+     * @throws IllegalArgumentException if the text is longer than three characters, contains a non-digit, or exceeds
+     *     255
      */
     public static ReplicaPlacement parse(String text) {
         if (text.length() > 3) throw unexpected(text);
@@ -35,7 +36,7 @@ public record ReplicaPlacement(int otherDataCenters, int otherRacks, int otherSe
         return new ReplicaPlacement(digits[0], digits[1], digits[2]);
     }
 
-    /** Reads the byte of a superblock or message. */
+    /** Decodes the byte form used in superblocks and messages. */
     public static ReplicaPlacement fromByte(int value) {
         int b = value & 0xff;
         return new ReplicaPlacement(b / 100, b / 10 % 10, b % 10);
@@ -45,7 +46,7 @@ public record ReplicaPlacement(int otherDataCenters, int otherRacks, int otherSe
         return byteOf(otherDataCenters, otherRacks, otherServers);
     }
 
-    /** Number of copies, the first included. */
+    /** Returns the total number of replicas, including the first. */
     public int copies() {
         return otherDataCenters + otherRacks + otherServers + 1;
     }

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Address of a server: host, HTTP port and gRPC port. Text is {@code host:port} when the gRPC port is the HTTP port
- * plus 10000, else {@code host:port.grpcPort}; an IPv6 host stands in brackets. Two addresses name the same server when
- * {@link #http()} is equal.
+ * A server address: host, HTTP port and gRPC port. The text form is {@code host:port} if the gRPC port is the HTTP port
+ * plus 10000, otherwise {@code host:port.grpcPort}. IPv6 hosts are enclosed in brackets. Two addresses identify the
+ * same server if their {@link #http()} values are equal.
  *
  * <p>Source: docs/protocol/master.md, Server addresses.
  *
- * @param host without brackets
+ * @param host the host, without brackets
  */
 public record ServerAddress(String host, int httpPort, int grpcPort) {
-    /** Default difference between the gRPC port and the HTTP port of a server. */
+    /** Default offset of a server's gRPC port from its HTTP port. */
     public static final int GRPC_PORT_DISTANCE = 10_000;
 
     private static final int MAX_PORT = 65_535;
@@ -28,16 +28,16 @@ public record ServerAddress(String host, int httpPort, int grpcPort) {
         checkPort(grpcPort, "gRPC port");
     }
 
-    /** Address with the default gRPC port. */
+    /** Creates an address with the default gRPC port. */
     public static ServerAddress of(String host, int httpPort) {
         return new ServerAddress(host, httpPort, httpPort + GRPC_PORT_DISTANCE);
     }
 
     /**
-     * Parses {@code host:port}, {@code host:port.grpcPort}, and the same with {@code [ipv6]}.
+     * Parses {@code host:port} or {@code host:port.grpcPort}, where the host may be {@code [ipv6]}.
      *
-     * @throws IllegalArgumentException if there is no port, a port is no number of 1 to 65535, or an IPv6 host has no
-     *     brackets
+     * @throws IllegalArgumentException if the port is missing, a port is not a number from 1 to 65535, or an IPv6 host
+     *     is not bracketed
      */
     public static ServerAddress parse(String text) {
         int colon = text.lastIndexOf(':');
@@ -55,10 +55,11 @@ public record ServerAddress(String host, int httpPort, int grpcPort) {
     }
 
     /**
-     * Parses {@code host:port} of a server that tells its gRPC port apart. The port may then be one that has none 10000 above it.
+     * Parses the {@code host:port} of a server that reports its gRPC port separately. The HTTP port may then be too
+     * high for the default offset of 10000.
      *
-     * @param grpcPort 0 if it is not told; then the text decides
-     * @throws IllegalArgumentException as the other method
+     * @param grpcPort the gRPC port, or 0 to derive it from the text
+     * @throws IllegalArgumentException if the address is malformed
      */
     public static ServerAddress parse(String text, int grpcPort) {
         if (grpcPort == 0) return parse(text);
@@ -66,7 +67,7 @@ public record ServerAddress(String host, int httpPort, int grpcPort) {
         return parse((dot < 0 ? text : text.substring(0, dot)) + '.' + grpcPort);
     }
 
-    /** Parses a comma separated list; spaces around items and empty items are skipped. */
+    /** Parses a comma-separated list, ignoring surrounding spaces and empty items. */
     public static List<ServerAddress> parseList(String text) {
         List<ServerAddress> addresses = new ArrayList<>();
         for (String item : text.split(",")) {
@@ -75,22 +76,22 @@ public record ServerAddress(String host, int httpPort, int grpcPort) {
         return List.copyOf(addresses);
     }
 
-    /** A text without the addresses in it, for people who may not know them. */
+    /** Redacts server addresses from a text, for users who must not see them. */
     public static String hideIn(String text) {
         return WITHIN_TEXT.matcher(text).replaceAll("(address)");
     }
 
-    /** {@code host:port} of the HTTP listener; it identifies the server. */
+    /** Returns the {@code host:port} of the HTTP listener, which identifies the server. */
     public String http() {
         return bracketed() + ":" + httpPort;
     }
 
-    /** {@code host:port} of the gRPC listener. */
+    /** Returns the {@code host:port} of the gRPC listener. */
     public String grpc() {
         return bracketed() + ":" + grpcPort;
     }
 
-    /** {@code host:port.grpcPort}, always with both ports: how a master names itself. */
+    /** Returns {@code host:port.grpcPort}, always with both ports. Masters identify themselves in this form. */
     public String withBothPorts() {
         return http() + "." + grpcPort;
     }
@@ -109,7 +110,7 @@ public record ServerAddress(String host, int httpPort, int grpcPort) {
         return 31 * host.hashCode() + httpPort;
     }
 
-    /** The shortest text that {@link #parse} reads back. */
+    /** Returns the shortest form that round-trips through {@link #parse}. */
     @Override
     public String toString() {
         return grpcPort == httpPort + GRPC_PORT_DISTANCE ? http() : withBothPorts();

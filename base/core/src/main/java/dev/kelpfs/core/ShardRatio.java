@@ -4,13 +4,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The number of shards of an erasure-coded volume: {@code data} shards have its data, {@code parity} more are computed from them. Any
- * {@code data} shards are enough to restore the volume.
+ * The shard counts of an erasure-coded volume: {@code data} shards hold the data, and {@code parity} shards are
+ * computed from them. Any {@code data} shards suffice to reconstruct the volume.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Shards.
  */
 public record ShardRatio(int data, int parity) {
-    /** Shard numbers are bits of a 32-bit word in heartbeats. */
+    /** Maximum number of shards; heartbeats encode shard ids as bits of a 32-bit word. */
     public static final int MAX_SHARDS = 32;
 
     public static final ShardRatio DEFAULT = new ShardRatio(10, 4);
@@ -23,16 +23,16 @@ public record ShardRatio(int data, int parity) {
         }
     }
 
-    /** Whether the ratio is valid. */
+    /** Returns whether the ratio is valid. */
     public static boolean isPossible(int data, int parity) {
         return data > 0 && parity > 0 && data <= MAX_SHARDS && parity <= MAX_SHARDS - data;
     }
 
     /**
-     * Parses a ratio for new encodings, as in {@code 10+4}. It has at most 14 shards: with so many a master reads a volume from its shards
-     * while it does not know the ratio yet.
+     * Parses a ratio for new encodings, such as {@code 10+4}. The total is limited to 14 shards, the count that a
+     * master assumes when it serves a volume from its shards before learning the ratio.
      *
-     * @throws IllegalArgumentException if it is no such ratio
+     * @throws IllegalArgumentException if the text is not such a ratio
      */
     public static ShardRatio parse(String text) {
         Matcher numbers = TEXT.matcher(text);
@@ -43,17 +43,17 @@ public record ShardRatio(int data, int parity) {
         throw new IllegalArgumentException("ratio must be data+parity shard counts totaling at most " + DEFAULT.total() + ", such as 10+4, got \"" + text + "\"");
     }
 
-    /** Number of all shards. */
+    /** Returns the total number of shards. */
     public int total() {
         return data + parity;
     }
 
-    /** All shards, the lowest bit for shard 0. */
+    /** Returns a bitmask of all shards, with shard 0 in the lowest bit. */
     public int allBits() {
         return (int) ((1L << total()) - 1);
     }
 
-    /** The data shards, as in {@link #allBits}. */
+    /** Returns a bitmask of the data shards, laid out as in {@link #allBits}. */
     public int dataBits() {
         return (int) ((1L << data) - 1);
     }

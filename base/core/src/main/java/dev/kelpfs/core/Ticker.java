@@ -6,30 +6,30 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 
 /**
- * Monotonic time, for deadlines, ages, durations and waits. It never jumps, and its values mean nothing outside this
- * process; use a {@link java.time.InstantSource} for times that people read or that are stored.
+ * A monotonic time source for deadlines, ages, durations and waits. It never jumps, and its values are meaningless
+ * outside this process; use a {@link java.time.InstantSource} for times that are displayed or persisted.
  */
 @FunctionalInterface
 public interface Ticker {
-    /** Nanoseconds since some fixed moment. Compare by subtraction only. Any thread may call it. */
+    /** Returns nanoseconds since an arbitrary fixed origin. Compare values only by subtraction. Thread-safe. */
     long nanos();
 
-    /** The ticker of this machine. */
+    /** Returns the system ticker. */
     static Ticker system() {
         return System::nanoTime;
     }
 
-    /** Blocks the calling thread for a duration of this ticker's time. */
+    /** Blocks the calling thread for the given duration, as measured by this ticker. */
     default void sleep(Duration time) throws InterruptedException {
         TimeUnit.NANOSECONDS.sleep(time.toNanos());
     }
 
-    /** A condition of {@code lock} whose timed waits use this ticker's time. */
+    /** Creates a condition on {@code lock} whose timed waits are measured by this ticker. */
     default Condition newCondition(Lock lock) {
         return lock.newCondition();
     }
 
-    /** Time since {@code startNanos}, a value of the same ticker. */
+    /** Returns the time elapsed since {@code startNanos}, which must come from this ticker. */
     default Duration since(long startNanos) {
         return Duration.ofNanos(nanos() - startNanos);
     }

@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Time to live: a count of 1 to 255 and a unit, or none. Two bytes on disk (count, unit), a u32 of
- * {@code count * 256 + unit} on the wire, and text such as {@code 3m} or {@code 7d}.
+ * A TTL: a count from 1 to 255 and a unit, or none. Encoded as two bytes on disk (count, unit), as the u32
+ * {@code count * 256 + unit} on the wire, and as text such as {@code 3m} or {@code 7d}.
  *
- * <p>Source: docs/protocol/disk-format.md, Time to live.
+ * <p>Source: docs/protocol/disk-format.md, TTL.
  *
- * @param count 0 for none, else 1 to 255
+ * @param count 1 to 255, or 0 for no TTL
  */
 public record Ttl(int count, Unit unit) {
-    /** No time to live: files are kept until they are deleted. */
+    /** No TTL: files are kept until they are deleted. */
     public static final Ttl NONE = new Ttl(0, Unit.NONE);
 
     private static final int MAX_COUNT = 255;
@@ -21,7 +21,7 @@ public record Ttl(int count, Unit unit) {
     private static final List<Unit> SMALLEST_FIRST =
             List.of(Unit.MINUTE, Unit.HOUR, Unit.DAY, Unit.WEEK, Unit.MONTH, Unit.YEAR);
 
-    /** Units in the order of their code on disk; a month has 30 days, a year 365. */
+    /** TTL units, ordered by on-disk code. A month is 30 days and a year is 365. */
     public enum Unit {
         NONE("", 0),
         MINUTE("m", 1),
@@ -49,12 +49,12 @@ public record Ttl(int count, Unit unit) {
     }
 
     /**
-     * Parses {@code 90m}, {@code 7d} and the like; digits alone are minutes, the empty text and 0 are none. The
-     * result is expressed in the largest unit that holds it exactly, else rounded up in the smallest that fits: a file is never gone
-     * before its time. (SeaweedFS rounds down.)
+     * Parses a TTL such as {@code 90m} or {@code 7d}. A bare number means minutes; the empty string and 0 mean no TTL.
+     * The result uses the largest unit that represents it exactly, or else is rounded up in the smallest unit that
+     * fits, so a file never expires early. (SeaweedFS rounds down.)
      *
-     * @throws IllegalArgumentException if the count is no number, the unit is none of m h d w M y, or the time is
-     *     longer than 255 years
+     * @throws IllegalArgumentException if the count is not a number, the unit is not one of m h d w M y, or the TTL
+     *     exceeds 255 years
      */
     public static Ttl parse(String text) {
         if (text.isEmpty()) return NONE;
@@ -76,9 +76,9 @@ public record Ttl(int count, Unit unit) {
     }
 
     /**
-     * The shortest time to live of at least {@code seconds}; none for 0.
+     * Returns the shortest TTL of at least {@code seconds}, or no TTL for 0.
      *
-     * @throws IllegalArgumentException if it is longer than 255 years, or negative
+     * @throws IllegalArgumentException if it is negative or exceeds 255 years
      */
     public static Ttl covering(long seconds) {
         if (seconds < 0) throw new IllegalArgumentException("ttl must not be negative, got " + seconds + " s");
@@ -91,14 +91,14 @@ public record Ttl(int count, Unit unit) {
         throw tooLong(seconds + " s");
     }
 
-    /** Reads the two bytes of a superblock or record; an unknown unit reads as none, as in SeaweedFS. */
+    /** Decodes the two bytes in a superblock or record. As in SeaweedFS, an unknown unit means no TTL. */
     public static Ttl fromBytes(int count, int unitCode) {
         Unit[] units = Unit.values();
         int code = unitCode & 0xff;
         return code < units.length ? new Ttl(count & 0xff, units[code]) : NONE;
     }
 
-    /** Reads the form used in messages, {@code count * 256 + unit}. */
+    /** Decodes the wire form, {@code count * 256 + unit}. */
     public static Ttl fromWire(int value) {
         return fromBytes(value >>> 8, value);
     }
@@ -107,17 +107,17 @@ public record Ttl(int count, Unit unit) {
         return count == 0;
     }
 
-    /** Code of the unit on disk. */
+    /** Returns the on-disk code of the unit. */
     public int unitCode() {
         return unit.ordinal();
     }
 
-    /** The form used in messages. */
+    /** Returns the wire form. */
     public int toWire() {
         return count * 256 + unitCode();
     }
 
-    /** Whole minutes; 0 for none. */
+    /** Returns the TTL in minutes, or 0 if there is none. */
     public long minutes() {
         return (long) count * unit.minutes;
     }
@@ -136,7 +136,7 @@ public record Ttl(int count, Unit unit) {
         return toWire();
     }
 
-    /** Count and letter; empty for none. */
+    /** Returns the count and unit letter, or the empty string if there is no TTL. */
     @Override
     public String toString() {
         return isNone() ? "" : count + unit.letter;

@@ -4,22 +4,22 @@ import java.util.Collection;
 import java.util.OptionalLong;
 
 /**
- * A digest of the content of a volume. Copies with the same live files have the same digest, whatever the order of
- * writes and the number of vacuums. It is updated with every change, so reading it is cheap.
+ * A digest of a volume's content. Replicas with the same live files have the same digest, regardless of write order and
+ * vacuum history. It is maintained incrementally, so reading it is cheap.
  *
- * <p>There are two hashes. {@code hash} covers the key of each file and the length of its record's body; the index has both, so
- * it is always known. {@code dataHash} covers the key and the checksum of the data; a server knows it once it has read the
- * checksums of all files. Two different volumes have the same hash by chance once in 2^64 comparisons. It gives no protection
- * against chosen keys.
+ * <p>There are two hashes. {@code hash} covers each file's key and record body length; both are in the index, so it is
+ * always known. {@code dataHash} covers the key and the data checksum; it is known once the server has read the
+ * checksums of all files. The probability of an accidental collision is 1 in 2^64. The hashes do not protect against
+ * adversarially chosen keys.
  *
  * @param files number of live files
- * @param hash exclusive or of {@link #ofFile} over all live files, with the lengths
- * @param dataHash the same with the checksums in place of the lengths; empty if it is not known
+ * @param hash XOR of {@link #ofFile} over all live files, using body lengths
+ * @param dataHash like {@code hash}, but using checksums instead of lengths; empty if unknown
  */
 public record VolumeDigest(long files, long hash, OptionalLong dataHash) {
     /**
-     * Files are divided into so many groups by their keys, and each group has a data hash of its own. So copies that differ need to
-     * compare only the files of the groups that differ.
+     * Number of groups that files are partitioned into by key. Each group has a separate data hash, so diverged
+     * replicas only need to compare the files in mismatching groups.
      */
     public static final int GROUPS = 64;
 
@@ -28,20 +28,21 @@ public record VolumeDigest(long files, long hash, OptionalLong dataHash) {
     private static final int SHIFT = 33;
 
     /**
-     * The contribution of one file to a hash: the finaliser of MurmurHash3 over the key, and again over the result plus the number.
+     * Returns one file's contribution to a hash: the MurmurHash3 finalizer applied to the key, then again to the result
+     * plus the number.
      *
-     * @param number length of the body for {@code hash}, checksum of the data for {@code dataHash}
+     * @param number the body length for {@code hash}, or the data checksum for {@code dataHash}
      */
     public static long ofFile(long keyBits, int number) {
         return mix(mix(keyBits) + number);
     }
 
-    /** The group of a file, from 0. */
+    /** Returns the zero-based group of a file. */
     public static int group(long keyBits) {
         return (int) mix(keyBits) & GROUPS - 1;
     }
 
-    /** Whether copies with these digests have the same files. Data hashes count where they are known. */
+    /** Returns whether replicas with these digests hold the same files. Data hashes are compared only where known. */
     public static boolean areEqual(Collection<VolumeDigest> copies) {
         return copies.stream().map(copy -> new VolumeDigest(copy.files, copy.hash, OptionalLong.empty())).distinct().count() <= 1
                 && copies.stream().map(VolumeDigest::dataHash).filter(OptionalLong::isPresent).distinct().count() <= 1;
@@ -53,7 +54,7 @@ public record VolumeDigest(long files, long hash, OptionalLong dataHash) {
         return mixed ^ mixed >>> SHIFT;
     }
 
-    /** Text for people: the number of files, and the hash in hex. */
+    /** Returns the file count and the hash in hex, for display. */
     @Override
     public String toString() {
         return files + " files, digest " + String.format("%016x", hash);

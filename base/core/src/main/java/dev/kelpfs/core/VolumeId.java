@@ -1,20 +1,20 @@
 package dev.kelpfs.core;
 
 /**
- * Number of a volume: an unsigned 32-bit id, never given to two volumes of a cluster.
+ * A volume id: an unsigned 32-bit number that is never reused within a cluster.
  *
- * @param bits the id; read it unsigned, for example through {@link #value()}
+ * @param bits the id; must be read as unsigned, for example through {@link #value()}
  */
 public record VolumeId(int bits) implements Comparable<VolumeId> {
-    /** The id as a non-negative number. */
+    /** Returns the id as a non-negative number. */
     public long value() {
         return Integer.toUnsignedLong(bits);
     }
 
     /**
-     * Reads decimal digits as SeaweedFS does: they must fit 64 bits, and the low 32 bits are the id.
+     * Parses decimal digits as SeaweedFS does: the number must fit in 64 bits, and its low 32 bits are the id.
      *
-     * @throws IllegalArgumentException if the text is empty, has anything but digits, or does not fit 64 bits
+     * @throws IllegalArgumentException if the text is empty, contains a non-digit, or does not fit in 64 bits
      */
     public static VolumeId parse(String text) {
         if (!isDecimal(text)) throw new IllegalArgumentException("volume id must be decimal digits, got \"" + text + "\"");

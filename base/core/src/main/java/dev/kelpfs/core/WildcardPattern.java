@@ -1,13 +1,14 @@
 package dev.kelpfs.core;
 
 /**
- * A pattern for texts: {@code *} stands for any characters, {@code ?} for one. Pure. Matching takes at most (length of the pattern) ×
- * (length of the text) steps, whatever somebody sends; a regular expression with several stars can take the power of them.
+ * A wildcard pattern in which {@code *} matches any sequence of characters and {@code ?} matches one. Immutable.
+ * Matching takes at most (pattern length) × (text length) steps even on hostile input, whereas a regular expression can
+ * take time exponential in the number of stars.
  */
 public record WildcardPattern(String pattern) {
     private static final int NONE = -1;
 
-    /** Whether the whole text has this form. */
+    /** Returns whether the entire text matches. */
     public boolean matches(String text) {
         int at = 0;
         int star = NONE;
@@ -22,7 +23,7 @@ public record WildcardPattern(String pattern) {
                 at++;
                 in++;
             } else if (star != NONE) {
-                // Backtracks: the last star stands for one character more.
+                // Backtrack: let the last star consume one more character.
                 at = star + 1;
                 in = ++starredUpTo;
             } else {

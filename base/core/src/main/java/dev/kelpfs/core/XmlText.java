@@ -1,10 +1,10 @@
 package dev.kelpfs.core;
 
-/** Text in XML documents. Pure. */
+/** XML text escaping. Stateless. */
 public final class XmlText {
     private XmlText() {}
 
-    /** Escapes text for elements and attributes. Characters that XML cannot hold become U+FFFD. */
+    /** Escapes text for use in elements and attributes. Characters that are illegal in XML become U+FFFD. */
     public static String escape(String text) {
         int plain = 0;
         while (plain < text.length() && isPlain(text.charAt(plain))) plain++;
@@ -17,7 +17,7 @@ public final class XmlText {
                 case '<' -> out.append("&lt;");
                 case '>' -> out.append("&gt;");
                 case '"' -> out.append("&quot;");
-                // Parsers change these to blanks or newlines unless they are escaped.
+                // Parsers normalize these to spaces or newlines unless they are escaped.
                 case '\t', '\n', '\r' -> out.append("&#").append((int) c).append(';');
                 default -> out.append(c < ' ' || c == '\uFFFE' || c == '\uFFFF' ? '\uFFFD' : c);
             }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ByteRateTest {
     private static final int BYTES = 5000;
 
-    /** Time that passes only by sleeping. */
+    /** A fake ticker that advances only on sleep. */
     private static final class Sleeps implements Ticker {
         private long nanos;
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class PeriodicTaskTest {
     private static final Duration PAUSE = Duration.ofHours(1);
 
-    /** Pauses end when the test says so. */
+    /** Released by the test to end a sleep. */
     private final Semaphore ended = new Semaphore(0);
     private final BlockingQueue<Duration> begun = new LinkedBlockingQueue<>();
     private final Ticker ticker = new Ticker() {
@@ -107,7 +107,7 @@ class PeriodicTaskTest {
             try {
                 new CountDownLatch(1).await();
             } catch (InterruptedException hidden) {
-                // As a library might do it.
+                // Swallow the interrupt, as a library might.
             }
         }).startAtOnce();
         running.await();

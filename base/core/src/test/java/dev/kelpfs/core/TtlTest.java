@@ -27,7 +27,7 @@ class TtlTest {
                 .hasMessageContaining(text);
     }
 
-    /** A file stored with the resulting time to live still exists after the given seconds. */
+    /** A file stored with the resulting TTL still exists after the given number of seconds. */
     @ParameterizedTest
     @CsvSource({"0,''", "1,1m", "60,1m", "61,2m", "3600,1h", "15300,255m", "15301,5h", "86400,1d", "918001,11d", "8041680000,255y"})
     void coversAnyNumberOfSeconds(long seconds, String shortest) {

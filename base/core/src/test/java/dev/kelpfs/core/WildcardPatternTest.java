@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class WildcardPatternTest {
     private static final long SEED = Long.getLong("kelp.seed", 20261222L);
 
-    /** A regular expression says the same for short texts, where it is fast enough. */
+    /** Uses a regular expression as the oracle; the inputs are short enough for it to be fast. */
     @Test
     void starsStandForAnyCharactersAndQuestionMarksForOne() {
         Random random = new Random(SEED);

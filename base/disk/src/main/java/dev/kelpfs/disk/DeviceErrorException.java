@@ -3,7 +3,7 @@ package dev.kelpfs.disk;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The device under a file reported an input/output error (EIO): the disk is failing or was removed. */
+/** Thrown when the underlying device reports an I/O error (EIO): the disk is failing or has been removed. */
 public final class DeviceErrorException extends IOException {
     private static final long serialVersionUID = 1L;
 

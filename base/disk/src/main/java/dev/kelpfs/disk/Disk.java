@@ -6,23 +6,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A file system as Kelp needs it. All methods may block and are safe for use by several threads.
+ * Kelp's file system abstraction. All methods may block. Thread-safe.
  *
- * <p>Failures are {@link IOException}s whose message names the path: {@link java.nio.file.NoSuchFileException} if a
- * file is missing, {@link java.nio.file.FileAlreadyExistsException} if a file exists that must not,
- * {@link DiskFullException} if no space is left, {@link DeviceErrorException} if the device under the file system
- * failed. A method that throws has changed nothing, unless it says otherwise.
+ * <p>Failures are {@link IOException}s whose message includes the path: {@link java.nio.file.NoSuchFileException} if a
+ * file is missing, {@link java.nio.file.FileAlreadyExistsException} if a file unexpectedly exists,
+ * {@link DiskFullException} if there is no space left, and {@link DeviceErrorException} if the underlying device
+ * failed. Unless documented otherwise, a method that throws has changed nothing.
  */
 public interface Disk {
-    /** How a file is opened. Only the user of this process can read and write a file that is created, where the system knows users. */
+    /**
+     * File open mode. On systems with file permissions, new files are readable and writable only by the process's user.
+     */
     enum Open {
-        /** Must exist; writes are refused. */
+        /** The file must exist; writes are rejected. */
         READ,
-        /** Must exist. */
+        /** The file must exist. */
         READ_WRITE,
-        /** Creates the file if it is missing; existing content stays. */
+        /** Creates the file if it is missing; existing content is preserved. */
         CREATE,
-        /** Must not exist yet. */
+        /** Creates the file, which must not already exist. */
         CREATE_NEW
     }
 
@@ -31,9 +33,10 @@ public interface Disk {
     boolean exists(Path path);
 
     /**
-     * Tells whether a path still names the file that it named before: equal for the same file, different for one that took its place.
+     * Returns a key that identifies the file currently at a path. Keys are equal for the same file, and differ once it
+     * has been replaced.
      *
-     * @return empty if there is no file
+     * @return empty if the file does not exist
      */
     default Optional<Object> identity(Path path) {
         return exists(path) ? Optional.of(path) : Optional.empty();
@@ -41,22 +44,19 @@ public interface Disk {
 
     boolean isDirectory(Path path);
 
-    /** Names of the entries of a directory, sorted. */
+    /** Returns the sorted entry names of a directory. */
     List<String> list(Path directory) throws IOException;
 
     /** Creates the directory and its missing parents. */
     void createDirectories(Path directory) throws IOException;
 
-    /** Renames a file atomically. An existing file of the new name is replaced; an existing directory is an error. */
+    /** Renames a file atomically. An existing file at the target is replaced; an existing directory is an error. */
     void rename(Path from, Path to) throws IOException;
 
     /** Removes a file or an empty directory. Does nothing if it is missing. */
     void delete(Path path) throws IOException;
 
-    /**
-     * Removes a file, or a directory with all its content. Does nothing if it is missing. Links are removed, not
-     * followed. Not atomic.
-     */
+    /** Recursively removes a file or directory, if it exists. Symbolic links are removed, not followed. Not atomic. */
     default void deleteTree(Path path) throws IOException {
         if (isDirectory(path)) {
             for (String name : list(path)) deleteTree(path.resolve(name));
@@ -64,48 +64,55 @@ public interface Disk {
         delete(path);
     }
 
-    /** Makes the names in a directory durable: creations, renames and removals so far survive a power loss. */
+    /** Syncs a directory, so that preceding creates, renames and deletes in it survive a power loss. */
     void syncDirectory(Path directory) throws IOException;
 
-    /** Space of the file system that holds the path. */
+    /** Returns the total and free space of the file system that contains the path. */
     DiskSpace space(Path path) throws IOException;
 
-    /** Length of a file in bytes. */
+    /** Returns the length of a file in bytes. */
     default long size(Path path) throws IOException {
         try (DiskFile file = open(path, Open.READ)) {
             return file.size();
         }
     }
 
-    /** Seconds since the epoch of the last change of the content. */
+    /** Returns the modification time in seconds since the epoch. */
     long modifiedEpochSeconds(Path path) throws IOException;
 
-    /** Sets the time of the last change, so that a copy gets the time of its original. */
+    /** Sets the modification time, for example to preserve it on a copy. */
     void setModified(Path path, long epochSeconds) throws IOException;
 
-    /** True if the permissions of the path allow this process to write it. */
+    /** Returns whether this process has write permission for the path. */
     boolean isWritable(Path path);
 
-    /** Creates a directory that only the user of this process can read, where the system knows users; an existing one stays as it is. */
+    /**
+     * Creates a directory that only the process's user can read, on systems with file permissions. An existing
+     * directory is left unchanged.
+     */
     default void createPrivateDirectory(Path directory) throws IOException {
         createDirectories(directory);
     }
 
-    /** Sets who may use a file or directory, where the system knows users. @param mode the lowest nine bits as {@code chmod} takes them */
+    /**
+     * Sets the permissions of a file or directory, on systems that support them.
+     *
+     * @param mode the nine permission bits, as for {@code chmod}
+     */
     default void setPermissions(Path path, int mode) throws IOException {}
 
-    /** True if the path is a Unix socket. */
+    /** Returns whether the path is a Unix socket. */
     default boolean isSocket(Path path) {
         return false;
     }
 
     /**
-     * Locks this file until the lock is closed or the process ends. The file is created if it is missing, and filled
-     * with {@code owner}, a text that other processes show when they find it locked. Nothing else in this process may
-     * open the file meanwhile: closing it would release the lock.
+     * Locks a file until the lock is closed or the process exits. Creates the file if necessary and writes
+     * {@code owner} to it, which other processes report when they find it locked. No other code in this process may
+     * open the file in the meantime, because closing it would release the lock.
      *
      * @throws LockHeldException if another process, or another holder in this one, has the lock; carries the holder's
-     *     text
+     *     description
      */
     DiskLock lock(Path path, String owner) throws IOException;
 }

@@ -5,63 +5,67 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * An open file. Reads and writes name their position; there is no cursor. Several threads may read and write at the
- * same time as long as the ranges they write do not overlap. {@link #truncate} and {@link #close} must not run beside
- * other calls.
+ * An open file with positional reads and writes; there is no cursor. Threads may read and write concurrently as long as
+ * their written ranges do not overlap. {@link #truncate} and {@link #close} must not run concurrently with other calls.
  *
- * <p>A call after {@link #close} throws {@link java.nio.channels.ClosedChannelException}; a call that is under way
- * during it ends normally or throws the same. Changing a file opened with {@link Disk.Open#READ} throws
- * {@link java.nio.channels.NonWritableChannelException}, a negative offset {@link IllegalArgumentException}.
- * Interrupting a thread disturbs no call and does not close the file.
+ * <p>Calls after {@link #close} throw {@link java.nio.channels.ClosedChannelException}; a call in progress either
+ * completes normally or throws that exception. Modifying a file opened with {@link Disk.Open#READ} throws
+ * {@link java.nio.channels.NonWritableChannelException}, and a negative offset throws {@link IllegalArgumentException}.
+ * Interrupting a thread neither aborts a call nor closes the file.
  */
 public interface DiskFile extends Closeable {
-    /** Returned by {@link #readNow} if the bytes are not in memory, or if the file system cannot tell. */
+    /**
+     * Returned by {@link #readNow} if the bytes are not cached in memory, or if the file system cannot determine that.
+     */
     int WOULD_BLOCK = -2;
 
     /** Returned by the read methods at or past the end of the file. */
     int END_OF_FILE = -1;
 
-    /** Returned by {@link #send} if the caller has to copy the bytes itself, for this file or this socket. */
+    /**
+     * Returned by {@link #send} if zero-copy is unavailable for this file or socket, so the caller must copy the bytes.
+     */
     int CANNOT_SEND = -3;
 
     /**
-     * Reads from {@code offset} on into the remaining space of {@code target}, and advances its position. May block.
+     * Reads into the remaining space of {@code target}, starting at {@code offset}, and advances its position. May
+     * block.
      *
-     * @return bytes read, possibly fewer than asked for, or {@link #END_OF_FILE}
+     * @return the number of bytes read, possibly fewer than requested, or {@link #END_OF_FILE}
      */
     int read(ByteBuffer target, long offset) throws IOException;
 
     /**
-     * Like {@link #read}, but reads only what is in memory already; for threads that must not block. The buffer must be
-     * a direct one.
+     * Like {@link #read}, but reads only data that is already in memory, for threads that must not block. Requires a
+     * direct buffer.
      *
-     * @return bytes read (a short count means that the rest would block, or that the file ends), {@link #END_OF_FILE},
-     *     or {@link #WOULD_BLOCK}
+     * @return the number of bytes read (a short read means that the rest would block or the file has ended),
+     *     {@link #END_OF_FILE}, or {@link #WOULD_BLOCK}
      */
     int readNow(ByteBuffer target, long offset) throws IOException;
 
-    /** True if {@link #send} may work for this file. */
+    /** Returns whether {@link #send} may work for this file. */
     default boolean canSend() {
         return false;
     }
 
     /**
-     * Lets the kernel copy bytes to a non-blocking socket, without a copy in this process. Waits for the disk if the
-     * bytes are not in memory.
+     * Sends bytes to a non-blocking socket using a zero-copy kernel transfer. Blocks on the disk if the bytes are not
+     * in memory.
      *
-     * @param socket descriptor of the socket
-     * @return bytes sent, possibly fewer than asked for, 0 if the socket is full or the file ends, or
-     *     {@link #CANNOT_SEND}
+     * @param socket the socket's file descriptor
+     * @return the number of bytes sent, possibly fewer than requested; 0 if the socket buffer is full or the file has
+     *     ended; or {@link #CANNOT_SEND}
      */
     default long send(int socket, long offset, long bytes) throws IOException {
         return CANNOT_SEND;
     }
 
     /**
-     * Writes all remaining bytes of the buffers, one after another, from {@code offset} on, and advances their
-     * positions. If it throws, any part of them may have been written.
+     * Writes all remaining bytes of the buffers in order, starting at {@code offset}, and advances their positions. On
+     * failure, any part of the data may have been written.
      *
-     * @throws DiskFullException if no space is left
+     * @throws DiskFullException if there is no space left
      */
     void write(ByteBuffer[] sources, long offset) throws IOException;
 
@@ -69,27 +73,27 @@ public interface DiskFile extends Closeable {
         write(new ByteBuffer[] {source}, offset);
     }
 
-    /** Length in bytes. */
+    /** Returns the length in bytes. */
     long size() throws IOException;
 
     /**
-     * Reserves space for the first {@code bytes} bytes without changing the length. Does nothing on a disk that cannot
-     * reserve.
+     * Preallocates the first {@code bytes} bytes without changing the file length. Does nothing if the disk does not
+     * support it.
      *
      * @throws DiskFullException if there is not enough space
      */
     default void reserve(long bytes) throws IOException {}
 
-    /** Cuts the file to {@code size} bytes; a larger size is an error. */
+    /** Truncates the file to {@code size} bytes; a size beyond the current length is an error. */
     void truncate(long size) throws IOException;
 
     /**
-     * Makes content and length durable. After a failure the state on the disk is unknown: do not call it again for the
-     * same data, because a second call may succeed although the data are lost.
+     * Makes the content and length durable. After a failure the on-disk state is unknown. Do not retry for the same
+     * data: a second call may succeed even though the data was lost.
      */
     void sync() throws IOException;
 
-    /** Closes the file; closing it again does nothing. Makes nothing durable. */
+    /** Closes the file without syncing it. Idempotent. */
     @Override
     void close() throws IOException;
 }

@@ -3,7 +3,7 @@ package dev.kelpfs.disk;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A file could not grow because no space is left on the disk. */
+/** Thrown when a file cannot grow because the disk is full. */
 public final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1L;
 

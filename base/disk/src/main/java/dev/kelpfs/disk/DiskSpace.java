@@ -1,10 +1,10 @@
 package dev.kelpfs.disk;
 
 /**
- * Space of a file system.
+ * The total and free space of a file system.
  *
  * @param totalBytes size of the file system
- * @param freeBytes bytes that this process may still use
+ * @param freeBytes bytes available to this process
  */
 public record DiskSpace(long totalBytes, long freeBytes) {
     public DiskSpace {
@@ -13,7 +13,7 @@ public record DiskSpace(long totalBytes, long freeBytes) {
         }
     }
 
-    /** Free share in percent; 0 for a file system of size 0. */
+    /** Returns the percentage of free space, or 0 for a file system of size 0. */
     public double freePercent() {
         return totalBytes == 0 ? 0 : 100.0 * freeBytes / totalBytes;
     }

@@ -3,7 +3,7 @@ package dev.kelpfs.disk;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Another process, or another part of this one, holds the lock. */
+/** Thrown when a lock is held by another process, or elsewhere in this one. */
 public final class LockHeldException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -14,7 +14,7 @@ public final class LockHeldException extends IOException {
         this.holder = holder;
     }
 
-    /** The text that the holder wrote into the lock file; may be empty. */
+    /** Returns the description that the holder wrote to the lock file; may be empty. */
     public String holder() {
         return holder;
     }

@@ -1,10 +1,10 @@
 /**
- * The interface through which Kelp uses files. Start at {@link Disk}.
+ * Kelp's file system abstraction. Start with {@link Disk}.
  *
- * <p>There are three implementations: the real file system, one in memory, and a faulty one for tests, which loses
- * unsynced data, tears writes, fills up and fails on demand. To change a single behaviour of any of them, start at
- * {@link dev.kelpfs.disk.forwarding.ForwardingDisk}. Only what {@link DiskFile#sync()} and {@link Disk#syncDirectory}
- * covered survives a power loss. No other module may open files directly; a test checks this.
+ * <p>There are three implementations: the real file system, an in-memory one, and a faulty one for tests that loses
+ * unsynced data, tears writes, fills up and fails on demand. To override a single behavior of any of them, extend
+ * {@link dev.kelpfs.disk.forwarding.ForwardingDisk}. Only changes covered by {@link DiskFile#sync()} and
+ * {@link Disk#syncDirectory} survive a power loss. No other module may open files directly; a test enforces this.
  */
 @NullMarked
 package dev.kelpfs.disk;

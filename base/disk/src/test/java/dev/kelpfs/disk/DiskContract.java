@@ -18,7 +18,7 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Contract tests of {@link Disk}, run for every implementation. */
+/** Contract tests for {@link Disk}, run against every implementation. */
 public abstract class DiskContract extends DiskFileContract {
     @Test
     void tellsWhatExists() throws IOException {
@@ -191,7 +191,7 @@ public abstract class DiskContract extends DiskFileContract {
     void aLockHasOneHolder() throws IOException {
         store("lock", "left by an earlier holder and longer than the next one");
         try (DiskLock held = disk.lock(root.resolve("lock"), "process 17")) {
-            for (int i = 0; i < 2; i++) { // a refused attempt does not release the lock
+            for (int i = 0; i < 2; i++) { // A rejected attempt must not release the lock.
                 assertThatThrownBy(() -> disk.lock(root.resolve("./lock"), "second"))
                         .isInstanceOfSatisfying(LockHeldException.class, refused -> {
                             assertThat(refused.holder()).isEqualTo("process 17");
@@ -225,7 +225,7 @@ public abstract class DiskContract extends DiskFileContract {
                 .isInstanceOf(FileAlreadyExistsException.class).hasMessageContaining("directory");
         assertThatThrownBy(() -> disk.lock(root.resolve("missing/lock"), "x"))
                 .isInstanceOf(NoSuchFileException.class).hasMessageContaining("missing");
-        disk.lock(root.resolve("directory/lock"), "x").close(); // the failed attempts hold no lock
+        disk.lock(root.resolve("directory/lock"), "x").close(); // The failed attempts left no lock held.
     }
 
     @Test

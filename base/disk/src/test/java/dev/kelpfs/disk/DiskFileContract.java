@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Contract tests of {@link DiskFile}, run for every implementation. */
+/** Contract tests for {@link DiskFile}, run against every implementation. */
 @ExtendWith(TestDirectories.class)
 public abstract class DiskFileContract {
     protected Disk disk;
@@ -118,7 +118,7 @@ public abstract class DiskFileContract {
             for (boolean direct : List.of(true, false)) {
                 assertThat(read(file, 0, 4, direct)).isEqualTo("0123");
                 assertThat(read(file, 6, 4, direct)).isEqualTo("6789");
-                assertThat(read(file, 8, 100, direct)).isEqualTo("89"); // as much as there is
+                assertThat(read(file, 8, 100, direct)).isEqualTo("89"); // Short read at the end of the file.
                 assertThat(file.read(buffer(4, direct), 10)).isEqualTo(DiskFile.END_OF_FILE);
                 assertThat(file.read(buffer(4, direct), 1L << 40)).isEqualTo(DiskFile.END_OF_FILE);
                 assertThat(file.read(buffer(0, direct), 3)).isZero();
@@ -189,7 +189,7 @@ public abstract class DiskFileContract {
                 file.write(source, 0);
                 assertThat(source.position()).isEqualTo(7);
                 assertThat(read(file, 0, 20, true)).isEqualTo("3456");
-                file.write(source, 100); // nothing remains
+                file.write(source, 100); // The buffer is exhausted.
                 file.write(new ByteBuffer[0], 100);
                 assertThat(file.size()).isEqualTo(4);
             }
@@ -199,7 +199,7 @@ public abstract class DiskFileContract {
     @Test
     void writeGathersManyBuffersOfAllKinds() throws IOException {
         SplittableRandom random = new Seed(42).random();
-        for (int kind = 0; kind < 3; kind++) { // heap, direct, both
+        for (int kind = 0; kind < 3; kind++) { // Heap, direct, mixed.
             byte[] expected = new byte[0];
             ByteBuffer[] sources = new ByteBuffer[1500];
             for (int i = 0; i < sources.length; i++) {
@@ -229,7 +229,7 @@ public abstract class DiskFileContract {
             file.truncate(4);
             assertThat(file.size()).isEqualTo(4);
             file.write(text("x"), 6);
-            assertThat(read(file, 0, 20, true)).isEqualTo("0123\0\0x"); // the cut bytes are zeros
+            assertThat(read(file, 0, 20, true)).isEqualTo("0123\0\0x"); // Truncated bytes read back as zeros.
             file.truncate(0);
             assertThat(file.size()).isZero();
         }
@@ -342,7 +342,7 @@ public abstract class DiskFileContract {
         return all.array();
     }
 
-    /** Reads at most so many bytes; fewer at the end of the file. */
+    /** Reads up to {@code bytes} bytes, or fewer at the end of the file. */
     protected static String read(DiskFile file, long offset, int bytes, boolean direct) throws IOException {
         ByteBuffer target = buffer(bytes, direct);
         while (target.hasRemaining() && file.read(target, offset + target.position()) >= 0) {

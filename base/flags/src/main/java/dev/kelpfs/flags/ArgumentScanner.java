@@ -5,9 +5,9 @@ import dev.kelpfs.flags.FlagValues.Value;
 import java.util.List;
 import java.util.Map;
 
-/** Reads flags from a list of arguments, from the left up to the first one that is no flag. Not thread-safe. */
+/** Scans flags from an argument list, stopping at the first non-flag argument. Not thread-safe. */
 final class ArgumentScanner {
-    /** Why the scan ended. */
+    /** The reason that the scan ended. */
     enum End {
         POSITIONALS,
         HELP
@@ -22,7 +22,7 @@ final class ArgumentScanner {
         this.arguments = List.copyOf(arguments);
     }
 
-    /** Adds the flags to {@code values}; if a flag comes twice, the last value counts. */
+    /** Adds the flags to {@code values}. If a flag is repeated, the last value wins. */
     End run(Map<String, Value> values) throws WrongFlagException {
         while (next < arguments.size()) {
             String argument = arguments.get(next);

@@ -1,6 +1,6 @@
 package dev.kelpfs.flags;
 
-/** A text is no valid value for the type of its flag. The message is the reason, for the end of an error line. */
+/** Thrown when a value is invalid for its flag's type. The message is the reason, to be appended to an error line. */
 final class BadValueException extends Exception {
     private static final long serialVersionUID = 1L;
 

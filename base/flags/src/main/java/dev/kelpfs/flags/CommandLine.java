@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the value of every flag of a table: on the command line, else in the environment, else in the options file,
- * else the default. Create one for each command line.
+ * Resolves the value of every flag in a table, in order of precedence: command line, environment, options file,
+ * default. Create one instance per command line.
  *
- * <p>Source: docs/protocol/command-line.md, Flag syntax, Where a flag value comes from.
+ * <p>Source: docs/protocol/command-line.md, Flag syntax, Flag precedence.
  */
 public final class CommandLine {
     private final FlagTable table;
@@ -27,17 +27,17 @@ public final class CommandLine {
         this.files = files;
     }
 
-    /** Reads a sub-command's arguments. */
+    /** Parses a sub-command's arguments. */
     public ParseResult read(List<String> arguments) {
         return read(arguments, Optional.empty());
     }
 
     /**
-     * Reads global flags. They may come from an options file that is named only after the sub-command, because one file
-     * can hold the flags of both.
+     * Parses global flags. They may come from an options file that is only named after the sub-command, because one
+     * file can hold both kinds of flags.
      *
-     * @param optionsFileBehind the file named after the sub-command; used if these arguments and the environment name
-     *     none
+     * @param subcommandOptionsFile the file named after the sub-command; used if neither these arguments nor the
+     *     environment name one
      */
     public ParseResult read(List<String> arguments, Optional<String> optionsFileBehind) {
         try {
@@ -53,7 +53,7 @@ public final class CommandLine {
         }
     }
 
-    /** The value of {@code -options} anywhere among arguments, for {@link #read(List, Optional)}. */
+    /** Returns the value of {@code -options} from anywhere in the arguments, for {@link #read(List, Optional)}. */
     public static Optional<String> optionsFileIn(List<String> arguments) {
         for (int i = 0; i < arguments.size(); i++) {
             String argument = arguments.get(i);

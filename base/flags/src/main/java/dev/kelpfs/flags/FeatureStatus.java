@@ -1,29 +1,29 @@
 package dev.kelpfs.flags;
 
-/** Whether the feature of a flag is built. */
+/** The support status of a flag's feature. */
 public sealed interface FeatureStatus {
     /** The value is used. */
     record Works() implements FeatureStatus {}
 
     /**
-     * The flag is accepted, so that command lines keep working, but has no effect yet. If it is set, a message at the
-     * start says so.
+     * The flag is accepted for compatibility but has no effect yet. Setting it logs a message at startup.
      *
-     * @param what the missing feature and what happens instead, as the end of a sentence
+     * @param what the missing feature and the fallback behavior, phrased as the end of a sentence
      */
     record Later(String what) implements FeatureStatus {}
 
     /**
-     * The flag is accepted, so that command lines keep working, but Kelp has no use for it. If it is set, a message says so.
+     * The flag is accepted for compatibility, but Kelp does not need it. Setting it logs a message.
      *
-     * @param why what happens whatever its value is, as a sentence without a capital and a full stop
+     * @param why the behavior that applies regardless of the value, as a sentence with no leading capital or final
+     *     period
      */
     record Unneeded(String why) implements FeatureStatus {}
 
     /**
-     * The feature is a protection that is not built yet: if the flag is set, the program refuses to start.
+     * The flag enables a security feature that is not supported yet; setting it prevents startup.
      *
-     * @param what the missing feature and what to do instead, as the end of a sentence
+     * @param what the missing feature and the alternative, phrased as the end of a sentence
      */
     record Refused(String what) implements FeatureStatus {}
 }

@@ -3,11 +3,11 @@ package dev.kelpfs.flags;
 import java.util.Locale;
 
 /**
- * One flag of a command.
+ * A command-line flag.
  *
- * @param name without dashes
+ * @param name the name, without dashes
  * @param defaultText the default value, as text
- * @param help description for usage texts
+ * @param help the description shown in usage output
  */
 public record Flag(String name, FlagType type, String defaultText, String help, FeatureStatus support, FlagSecrecy secrecy) {
     public Flag {
@@ -46,36 +46,44 @@ public record Flag(String name, FlagType type, String defaultText, String help, 
         return new Flag(name, FlagType.DURATION, value, help, new FeatureStatus.Works());
     }
 
-    /** The same flag, accepted without effect. @param what names the missing feature, as the end of "this release has no ..." */
+    /**
+     * Returns a copy that is accepted but not supported yet.
+     *
+     * @param what the missing feature, as a noun phrase for the startup message
+     */
     public Flag later(String what) {
         return new Flag(name, type, defaultText, help, new FeatureStatus.Later(what), secrecy);
     }
 
-    /** The same flag, accepted without effect. @param why says what happens whatever its value is */
+    /**
+     * Returns a copy that is accepted but has no effect.
+     *
+     * @param why the behavior that applies regardless of the value
+     */
     public Flag unneeded(String why) {
         return new Flag(name, type, defaultText, help, new FeatureStatus.Unneeded(why), secrecy);
     }
 
     /**
-     * The same flag for a feature that is missing: the program refuses to start if it is set.
+     * Returns a copy for an unsupported feature; setting it prevents startup.
      *
-     * @param what names the feature, as the end of "this release has no ..."
+     * @param what the missing feature, as a noun phrase for the error message
      */
     public Flag refused(String what) {
         return new Flag(name, type, defaultText, help, new FeatureStatus.Refused(what), secrecy);
     }
 
-    /** The same flag, whose value others must not see. */
+    /** Returns a copy whose value is redacted when displayed. */
     public Flag secret() {
         return new Flag(name, type, defaultText, help, support, FlagSecrecy.SECRET);
     }
 
-    /** The same flag, whose value others may see, though its name sounds like a secret. */
+    /** Returns a copy whose value may be displayed even though its name suggests a secret. */
     public Flag notSecret() {
         return new Flag(name, type, defaultText, help, support, FlagSecrecy.OPEN);
     }
 
-    /** The same flag under another name; {@code server} renames the flags of its components. */
+    /** Returns a copy with a different name; {@code server} uses this to rename its components' flags. */
     public Flag named(String otherName) {
         return new Flag(otherName, type, defaultText, help, support, secrecy);
     }
@@ -84,7 +92,7 @@ public record Flag(String name, FlagType type, String defaultText, String help, 
         return new Flag(name, type, otherDefault, help, support, secrecy);
     }
 
-    /** Name of the flag's environment variable, without the prefix of global flags. */
+    /** Returns the name of the flag's environment variable, without the global flag prefix. */
     String variable() {
         return name.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
     }

@@ -1,11 +1,11 @@
 package dev.kelpfs.flags;
 
-/** Whether a server tells administrators the value of a flag. */
+/** Controls whether a server exposes a flag's value to administrators. */
 public enum FlagSecrecy {
-    /** Nobody has decided. It is told; a test fails if the name of the flag sounds like a secret. */
+    /** Not classified. The value is exposed; a test fails if the flag's name suggests a secret. */
     UNDECIDED,
-    /** It is told, though the name sounds like a secret: it is only the name of a file, or a number. */
+    /** Exposed even though the name suggests a secret, because the value is only a file name or a number. */
     OPEN,
-    /** Others learn only that it is set. */
+    /** Redacted: only the fact that it is set is exposed. */
     SECRET
 }

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The flags of one command, or the global ones; sorted by name, no name twice. Immutable. */
+/** The flags of one command, or the global flags, sorted by unique name. Immutable. */
 public final class FlagTable {
-    /** Name of the flag that names an options file; server commands have it. */
+    /** Name of the flag that specifies an options file. Available on server commands. */
     public static final String OPTIONS = "options";
 
-    /** No flags at all. */
+    /** An empty table. */
     public static final FlagTable NONE = bare(List.of());
 
     private final Map<String, Flag> byName;
@@ -24,17 +24,20 @@ public final class FlagTable {
         this.variablePrefix = variablePrefix;
     }
 
-    /** Flags of a sub-command: their variables have no prefix. */
+    /** Creates a table of sub-command flags, whose environment variables have no prefix. */
     public static FlagTable of(Collection<Flag> flags) {
         return withPrefix(flags, "");
     }
 
-    /** Flags that stand before the sub-command: their variables begin with {@code WEED_}. */
+    /** Creates a table of flags that precede the sub-command, whose environment variables start with {@code WEED_}. */
     public static FlagTable global(Collection<Flag> flags) {
         return withPrefix(flags, "WEED_");
     }
 
-    /** Flags of a command inside a running program, such as the shell, which reads neither an options file nor variables. */
+    /**
+     * Creates a table for a command inside a running process, such as the shell, which reads neither an options file
+     * nor the environment.
+     */
     public static FlagTable bare(Collection<Flag> flags) {
         return table(flags, "");
     }
@@ -77,7 +80,7 @@ public final class FlagTable {
         return SpellingSuggestion.of(name, byName.keySet());
     }
 
-    /** Name of the environment variable of a flag. */
+    /** Returns the name of a flag's environment variable. */
     public String variable(Flag flag) {
         return variablePrefix + flag.variable();
     }

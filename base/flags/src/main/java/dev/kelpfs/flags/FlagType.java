@@ -3,7 +3,7 @@ package dev.kelpfs.flags;
 import dev.kelpfs.core.config.DurationText;
 import java.util.Set;
 
-/** The type of a flag's value, which checks its text. */
+/** The type of a flag's value, used to validate it. */
 public enum FlagType {
     TEXT("string"),
     SWITCH(""),
@@ -21,12 +21,16 @@ public enum FlagType {
         this.word = word;
     }
 
-    /** How usage texts name the type; empty for a switch. */
+    /** Returns the type name shown in usage output, or the empty string for a switch. */
     String word() {
         return word;
     }
 
-    /** @throws BadValueException if the text is no value of this type */
+    /**
+     * Validates a value.
+     *
+     * @throws BadValueException if the text is not a valid value of this type
+     */
     void check(String text) throws BadValueException {
         switch (this) {
             case TEXT -> { }

@@ -4,28 +4,28 @@ import dev.kelpfs.core.config.DurationText;
 import java.util.List;
 import java.util.Set;
 
-/** The list of flags in help texts: name and type, then indented what it does and its default. */
+/** Formats flag lists for help output: the name and type, followed by an indented description and default. */
 public final class FlagUsage {
     private static final Set<String> EMPTY_DEFAULTS = Set.of("", "0", "false", "0s");
     private static final String INDENT = "\n    \t";
 
     private FlagUsage() {}
 
-    /** All flags of a table, sorted by name. */
+    /** Formats all flags in a table, sorted by name. */
     public static String of(FlagTable table) {
         StringBuilder text = new StringBuilder();
         for (Flag flag : table.flags()) append(text, flag);
         return text.toString();
     }
 
-    /** Some flags of a table, in the order of their names here. Those that it does not have are left out. */
+    /** Formats the named flags in the given order, skipping names that are not in the table. */
     public static String of(FlagTable table, List<String> names) {
         StringBuilder text = new StringBuilder();
         for (String name : names) table.flags().stream().filter(flag -> flag.name().equals(name)).forEach(flag -> append(text, flag));
         return text.toString();
     }
 
-    /** Without the one that names an options file, as {@code help} lists them. */
+    /** Formats all flags except {@code -options}, as listed by {@code help}. */
     public static String withoutOptions(FlagTable table) {
         StringBuilder text = new StringBuilder();
         for (Flag flag : table.flags()) {

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The value of every flag of a table, and where it came from. Immutable. */
+/** The value and origin of every flag in a table. Immutable. */
 public final class FlagValues {
-    /** Where a value came from, strongest first. */
+    /** The source of a value, in descending order of precedence. */
     public enum Origin {
         COMMAND_LINE,
         ENVIRONMENT,
@@ -17,10 +17,10 @@ public final class FlagValues {
         DEFAULT
     }
 
-    /** Before the host of an address there may be a password. */
+    /** Matches the user info in a URL, which may contain a password. */
     private static final Pattern CREDENTIALS = Pattern.compile("://[^/\\s]*@");
 
-    /** A value that passed its flag's check. */
+    /** A validated flag value. */
     record Value(String text, Origin origin) {}
 
     private final FlagTable table;
@@ -31,16 +31,16 @@ public final class FlagValues {
         this.given = Map.copyOf(given);
     }
 
-    /** The default values of all flags. */
+    /** Returns the default values of all flags. */
     public static FlagValues defaults(FlagTable table) {
         return new FlagValues(table, Map.of());
     }
 
     /**
-     * A copy in which flags that were not given have other defaults.
+     * Returns a copy with different defaults for unset flags.
      *
-     * @param texts by the names of the flags
-     * @throws IllegalArgumentException for an unknown flag, or a text that its type does not allow
+     * @param texts the new defaults, by flag name
+     * @throws IllegalArgumentException if a flag is unknown or a value is invalid for its type
      */
     public FlagValues withDefaults(Map<String, String> texts) {
         return new FlagValues(table.withDefaults(texts), given);
@@ -66,7 +66,7 @@ public final class FlagValues {
         }
     }
 
-    /** The value as 64 unsigned bits; 2^63 and above is a negative {@code long}. */
+    /** Returns the value as 64 unsigned bits; values of 2^63 and above are negative as a {@code long}. */
     public long unsigned(String name) {
         try {
             return NumberText.unsigned(valueOf(name, FlagType.UNSIGNED));
@@ -92,12 +92,12 @@ public final class FlagValues {
         return value == null ? Origin.DEFAULT : value.origin();
     }
 
-    /** True if the flag was set, even to its default. */
+    /** Returns whether the flag was set explicitly, even if to its default. */
     public boolean isGiven(String name) {
         return origin(name) != Origin.DEFAULT;
     }
 
-    /** Flags with a value other than their default, sorted by name. */
+    /** Returns the flags whose value differs from the default, sorted by name. */
     public List<Flag> changed() {
         List<Flag> changed = new ArrayList<>();
         for (Flag flag : table.flags()) {
@@ -107,7 +107,7 @@ public final class FlagValues {
         return changed;
     }
 
-    /** All flags for others than the user of this process, sorted by name. */
+    /** Returns all flags sorted by name, with secrets redacted for display to other users. */
     public List<ShownFlag> shown() {
         List<ShownFlag> shown = new ArrayList<>();
         for (Flag flag : table.flags()) {

@@ -3,8 +3,8 @@ package dev.kelpfs.flags;
 import java.math.BigInteger;
 
 /**
- * Numbers as flags write them: decimal, {@code 0x} hex, {@code 0} or {@code 0o} octal, {@code 0b} binary, with single
- * underscores between digits or after the prefix.
+ * Parses numeric flag values: decimal, {@code 0x} hex, {@code 0} or {@code 0o} octal, and {@code 0b} binary, with
+ * optional single underscores between digits or after the prefix.
  */
 final class NumberText {
     private static final BigInteger MAX_UNSIGNED = BigInteger.ONE.shiftLeft(Long.SIZE).subtract(BigInteger.ONE);
@@ -19,7 +19,7 @@ final class NumberText {
         return value.longValue();
     }
 
-    /** The 64 bits of an unsigned number. */
+    /** Parses an unsigned 64-bit number. */
     static long unsigned(String text) throws BadValueException {
         BigInteger value = magnitude(text);
         if (value.compareTo(MAX_UNSIGNED) > 0) throw BadValueException.outOfRange();

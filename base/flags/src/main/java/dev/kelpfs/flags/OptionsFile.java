@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Parses an options file: one setting on each line; the first {@code =}, space or {@code :} separates key and value;
- * one leading dash of the key is dropped; {@code #} starts a comment line.
+ * Parses an options file, which has one setting per line. The first {@code =}, space or {@code :} separates key from
+ * value, one leading dash is stripped from the key, and {@code #} starts a comment line.
  */
 final class OptionsFile {
-    /** One setting; without a value it turns a switch on. */
+    /** One setting. A key without a value enables a switch. */
     record Line(String key, Optional<String> value) {}
 
     private OptionsFile() {}

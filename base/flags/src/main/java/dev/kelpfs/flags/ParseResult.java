@@ -2,9 +2,13 @@ package dev.kelpfs.flags;
 
 import java.util.List;
 
-/** The result of reading a command line. */
+/** The result of parsing a command line. */
 public sealed interface ParseResult {
-    /** @param positionals the first argument that is no flag, and all after it */
+    /**
+     * A successfully parsed command line.
+     *
+     * @param positionals the first non-flag argument and everything after it
+     */
     record Parsed(FlagValues values, List<String> positionals) implements ParseResult {
         public Parsed {
             positionals = List.copyOf(positionals);
@@ -14,7 +18,7 @@ public sealed interface ParseResult {
     /** {@code -h} or {@code -help} was given. */
     record HelpAsked() implements ParseResult {}
 
-    /** The command line is wrong; the lines say why, the first one in the words of SeaweedFS. */
+    /** The command line is invalid. The lines explain why; the first uses SeaweedFS's wording. */
     record Refused(List<String> lines) implements ParseResult {
         public Refused {
             lines = List.copyOf(lines);

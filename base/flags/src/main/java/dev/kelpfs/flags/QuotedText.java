@@ -1,6 +1,6 @@
 package dev.kelpfs.flags;
 
-/** Puts text in double quotes and escapes invisible characters, for messages. */
+/** Quotes text and escapes control characters for use in messages. */
 final class QuotedText {
     private QuotedText() {}
 

@@ -1,9 +1,9 @@
 package dev.kelpfs.flags;
 
 /**
- * The value of a flag as others may see it.
+ * A flag value that is safe to display.
  *
- * @param value {@code set} in place of a secret
- * @param defaultText its value if it is not given
+ * @param value the value, or {@code set} in place of a secret
+ * @param defaultText the default value
  */
 public record ShownFlag(String name, String value, String defaultText, FlagValues.Origin origin) {}

@@ -3,7 +3,7 @@ package dev.kelpfs.flags;
 import java.util.List;
 import java.util.Optional;
 
-/** An error in a command line, first in the words of SeaweedFS, then explained. Never leaves this package. */
+/** A command-line error: SeaweedFS's message, followed by an explanation. Never escapes this package. */
 final class WrongFlagException extends Exception {
     private static final long serialVersionUID = 1L;
 

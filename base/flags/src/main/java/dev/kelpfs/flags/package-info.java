@@ -1,13 +1,14 @@
 /**
- * Flags as SeaweedFS writes them, which is the syntax of Go's {@code flag} package: one dash or two,
- * {@code -name=value} or {@code -name value}, switches that take a value only with {@code =}, parsing that stops at the
- * first positional. Start at {@link dev.kelpfs.flags.CommandLine}.
+ * SeaweedFS-compatible flag parsing, following the syntax of Go's {@code flag} package: one or two dashes,
+ * {@code -name=value} or {@code -name value}, switches that only take a value after {@code =}, and parsing that stops
+ * at the first positional argument. Start with {@link dev.kelpfs.flags.CommandLine}.
  *
- * <p>Everything here is a pure function of the arguments, the environment and the text of an options file. It uses no
- * command-line library: these group short options, allow flags after positionals, refuse repeated flags and have their
- * own messages, and each of these rules would have to be disabled. This small parser also starts in a millisecond.
+ * <p>Everything here is a pure function of the arguments, the environment and the options file's content. No
+ * command-line library is used: they group short options, allow flags after positionals, reject repeated flags and
+ * produce their own messages, all of which would have to be disabled. This small parser also initializes in a
+ * millisecond.
  *
- * <p>Source: docs/protocol/command-line.md, Flag syntax, Where a flag value comes from.
+ * <p>Source: docs/protocol/command-line.md, Flag syntax, Flag precedence.
  */
 @NullMarked
 package dev.kelpfs.flags;

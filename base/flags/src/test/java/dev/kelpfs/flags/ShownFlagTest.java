@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What others see of a command line. */
+/** Tests how a command line is displayed to others. */
 class ShownFlagTest {
     @Test
     void secretsOnlySayThatTheyAreSet() {

@@ -1,11 +1,13 @@
 package dev.kelpfs.http;
 
-/** Answers a request on a virtual thread of its own, where it may wait, read the body as a stream, and throw. */
+/** Handles a request on a dedicated virtual thread, where it may block, stream the body, and throw. */
 @FunctionalInterface
 public interface BlockingHandler {
     /**
-     * @return the answer; a streamed body is written on the same thread after this method returned
-     * @throws Exception answered by the {@link ErrorResponses} of the server
+     * Handles a request.
+     *
+     * @return the response; a streamed body is written on the same thread after this method returns
+     * @throws Exception any failure, which the server's {@link ErrorResponses} converts to a response
      */
     Response handle(Request request) throws Exception;
 }

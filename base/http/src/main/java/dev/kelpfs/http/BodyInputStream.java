@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
-/** The body of a request as it comes. */
+/** An input stream over a request body as it arrives. */
 public final class BodyInputStream extends InputStream {
     private final BodyReader body;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A bounded queue between the event loop, which adds the pieces of a body, and the one thread that reads them. */
+/** A bounded queue between the event loop, which adds pieces of a body, and the single thread that reads them. */
 public final class BodyQueue implements BodyReader {
     private final int windowBytes;
     private final BufferBudget budget;
@@ -21,7 +21,6 @@ public final class BodyQueue implements BodyReader {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    // Guarded by lock.
     @GuardedBy("lock")
     private final Deque<ByteBuf> pieces = new ArrayDeque<>();
     @GuardedBy("lock")
@@ -38,14 +37,20 @@ public final class BodyQueue implements BodyReader {
     private @Nullable Supplier<? extends IOException> failure;
 
     /**
-     * @param onWanted called by the reader before its first wait; until then nobody has to add pieces
-     * @param onRoom called by the reader when the queue was full and has room again
+     * Creates a queue.
+     *
+     * @param onDemand called by the reader before it first blocks; no pieces need to be added until then
+     * @param onSpace called by the reader when a full queue has space again
      */
     public BodyQueue(int windowBytes, Runnable onWanted, Runnable onRoom) {
         this(windowBytes, new BufferBudget(Long.MAX_VALUE), onWanted, onRoom);
     }
 
-    /** @param budget the memory that all connections share */
+    /**
+     * Creates a queue that counts against a budget.
+     *
+     * @param budget the memory budget shared by all connections
+     */
     BodyQueue(int windowBytes, BufferBudget budget, Runnable onWanted, Runnable onRoom) {
         this.windowBytes = windowBytes;
         this.budget = budget;
@@ -54,9 +59,9 @@ public final class BodyQueue implements BodyReader {
     }
 
     /**
-     * Adds a piece and owns it from now on.
+     * Adds a piece and takes ownership of it.
      *
-     * @return whether there is room for another one; if not, {@code onRoom} will be called
+     * @return whether there is space for more; if not, {@code onSpace} will be called later
      */
     public boolean offer(ByteBuf piece) {
         lock.lock();
@@ -68,7 +73,8 @@ public final class BodyQueue implements BodyReader {
             pieces.addLast(piece);
             waitingBytes += piece.readableBytes();
             budget.acquired(piece.readableBytes());
-            // The queue counts as full until the reader calls onRoom: the sender has stopped and waits for that call.
+            // The queue stays full until the reader calls onSpace, because the producer has paused and is waiting for
+            // that call.
             if (waitingBytes >= window()) full = true;
             changed.signal();
             return !full;
@@ -89,10 +95,9 @@ public final class BodyQueue implements BodyReader {
     }
 
     /**
-     * Ends the body with an error. Drops the waiting pieces, so that nobody takes an incomplete body for a complete
-     * one.
+     * Fails the body and discards queued pieces, so that a truncated body cannot be mistaken for a complete one.
      *
-     * @param cause creates the exception that the reader gets
+     * @param cause creates the exception thrown to the reader
      */
     public void fail(Supplier<? extends IOException> cause) {
         lock.lock();
@@ -106,7 +111,7 @@ public final class BodyQueue implements BodyReader {
         }
     }
 
-    /** Frees the waiting pieces at the end of the exchange. */
+    /** Releases queued pieces at the end of the exchange. */
     public void close() {
         lock.lock();
         try {
@@ -138,7 +143,11 @@ public final class BodyQueue implements BodyReader {
         return moved;
     }
 
-    /** Waits for a piece. @return false at the end of the body */
+    /**
+     * Waits for a piece.
+     *
+     * @return false at the end of the body
+     */
     @GuardedBy("lock")
     private boolean await() throws IOException {
         while (true) {

@@ -4,22 +4,24 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The body of a request as a stream. At most a window of it ({@link HttpLimits#requestWindowBytes}) is in memory; the
- * client waits while the reader is behind. For one thread at a time, and never for an event loop.
+ * A streamed request body. At most one window ({@link HttpLimits#requestWindowBytes}) is buffered; a slow reader
+ * applies backpressure to the client. Not thread-safe, and must never be used on an event loop.
  */
 public interface BodyReader {
-    /** What {@link #read} gives when the body is complete. */
+    /** Returned by {@link #read} at the end of the body. */
     int END = -1;
 
     /**
-     * Waits for at least one byte and moves what is there into {@code target}.
+     * Blocks until at least one byte is available, then copies the available bytes into {@code target}.
      *
-     * @return bytes read, 1 or more; {@link #END} after the last byte of a complete body; 0 only for a full target
-     * @throws RequestBodyException if the body is cut short, malformed, too large or too slow: it is never just short
+     * @return the number of bytes read; {@link #END} after the last byte of a complete body; 0 only if the target is
+     *     full
+     * @throws RequestBodyException if the body is truncated, malformed, too large or too slow; it is never silently cut
+     *     short
      */
     int read(ByteBuffer target) throws IOException;
 
-    /** A body of no bytes. */
+    /** Returns an empty body. */
     static BodyReader empty() {
         return target -> target.hasRemaining() ? END : 0;
     }

@@ -5,28 +5,28 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Where a {@link BodyWriter} puts its bytes. A write waits while more than {@link HttpLimits#responseWindowBytes} are on
- * their way to the client. For the writer's thread only.
+ * The destination of a {@link BodyWriter}. Writes block while more than {@link HttpLimits#responseWindowBytes} are in
+ * flight to the client. Confined to the writer's thread.
  */
 public interface BodySink {
     /**
-     * Sends the remaining bytes of {@code source}; they are copied, so the buffer is free afterwards.
+     * Sends a copy of the remaining bytes of {@code source}, so the buffer can be reused afterwards.
      *
-     * @throws IOException if the client has disconnected or accepted no data for too long
+     * @throws IOException if the client has disconnected or stalled for too long
      */
     void write(ByteBuffer source) throws IOException, InterruptedException;
 
-    /** Sends the readable bytes of a buffer without a copy; the sink releases it, also when it throws. */
+    /** Sends the readable bytes of a buffer without copying. The sink releases the buffer, even on failure. */
     void write(ByteBuf source) throws IOException, InterruptedException;
 
-    /** Whether {@link #write(FileBytes)} may be called. */
+    /** Returns whether {@link #write(FileBytes)} is supported. */
     default boolean takesFiles() {
         return false;
     }
 
     /**
-     * Sends bytes of a file without a copy in this process; the sink releases them, also when it throws. They cost no
-     * memory, so more of them are on their way than of others.
+     * Sends a file region using zero-copy I/O. The sink releases it, even on failure. File regions use no memory, so a
+     * larger window applies to them.
      */
     default void write(FileBytes source) throws IOException, InterruptedException {
         source.release();
@@ -34,8 +34,8 @@ public interface BodySink {
     }
 
     /**
-     * How many bytes to write at once now. They stay in memory until the client takes them, so the number is smaller
-     * while many clients are slow.
+     * Returns the currently recommended write size. Written bytes stay in memory until the client reads them, so the
+     * size shrinks while many clients are slow.
      */
     default int pieceBytes() {
         return 64 << 10;

@@ -2,12 +2,12 @@ package dev.kelpfs.http;
 
 import java.io.IOException;
 
-/** Produces the body of an answer on a virtual thread. */
+/** Produces a response body on a virtual thread. */
 @FunctionalInterface
 public interface BodyWriter {
     /**
-     * Writes the whole body. If it throws before the first byte was written the client gets an error answer instead;
-     * afterwards the connection is cut, so that the client sees an incomplete body.
+     * Writes the whole body. If this throws before the first byte is written, the client receives an error response;
+     * after that, the connection is closed so that the client detects the truncation.
      */
     void writeTo(BodySink sink) throws IOException, InterruptedException;
 }

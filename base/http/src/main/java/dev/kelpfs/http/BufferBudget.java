@@ -3,11 +3,11 @@ package dev.kelpfs.http;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the memory that the body buffers of all connections take together. Above the limit, each connection may hold
- * one small piece only, so that many slow clients cannot use up the memory of the process. Safe for all threads.
+ * Limits the total memory used by body buffers across all connections. Above the limit, each connection may hold only
+ * one small piece, so that many slow clients cannot exhaust the process's memory. Thread-safe.
  */
 final class BufferBudget {
-    /** Buffer size of one connection while the limit is exceeded. */
+    /** Per-connection buffer size while the limit is exceeded. */
     static final int SMALL_BYTES = 16 << 10;
 
     private final long limitBytes;

@@ -1,32 +1,32 @@
 package dev.kelpfs.http;
 
 /**
- * Decides whether one connection has waited too long for its client. Pure: it gets the state of the connection at
- * intervals, with the time, and keeps what it needs to compare. Confined to one thread.
+ * Decides whether a connection has waited too long for its client. Does no I/O: it periodically receives a snapshot of
+ * the connection and the current time, and keeps only the state needed for comparison. Confined to one thread.
  */
 final class ClientIdleTimer {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-    /** What a connection waits for. */
+    /** The event that a connection is waiting for. */
     enum Waiting {
         REQUEST,
         REST_OF_HEAD,
         BODY,
-        /** Not for the client: a handler is working. */
+        /** Waiting for a handler, not for the client. */
         HANDLER,
-        /** For the client to close a connection that is closed on our side. */
+        /** Waiting for the client to close a connection that we have half-closed. */
         LINGER
     }
 
-    /** What the connection must do. */
+    /** The action that the connection must take. */
     enum Verdict { WAIT, CLOSE, HEAD_TOO_SLOW, BODY_TOO_SLOW }
 
     /**
-     * The state of a connection at one moment.
+     * A snapshot of a connection's state.
      *
-     * @param request number of the request on this connection
-     * @param bytesIn bytes that ever came from the client
-     * @param outputMark changes whenever the client takes bytes; 0 while nothing waits for it
+     * @param request sequence number of the request on this connection
+     * @param bytesIn total bytes received from the client
+     * @param outputMark changes whenever the client consumes output; 0 while no output is pending
      */
     record Snapshot(Waiting waiting, long request, long bytesIn, long outputMark) {}
 
@@ -38,13 +38,13 @@ final class ClientIdleTimer {
 
     private Snapshot last = new Snapshot(Waiting.HANDLER, -1, -1, 0);
     private long lastAt;
-    /** Start of the current kind of waiting within the current request. */
+    /** Start time of the current wait phase of the current request. */
     private long phaseSince;
-    /** Time of the last byte from the client, or of the last moment when none was expected. */
+    /** Time when the last byte was received, or when input was last not expected. */
     private long silentSince;
-    /** Time when the client last took bytes, or when there was nothing to take. */
+    /** Time when the client last consumed output, or when none was last pending. */
     private long stalledSince;
-    /** Time spent waiting for the body of the current request, and the byte count when that wait began. */
+    /** Time spent waiting for the current request's body, and the byte count when that wait began. */
     private long bodyWaitedNanos;
     private long bytesBeforeBody;
 

@@ -3,7 +3,7 @@ package dev.kelpfs.http;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 
-/** Reads a body that has arrived completely. The buffer stays with its owner, who must keep it until the handler has answered. */
+/** Reads a fully buffered body. The buffer's owner must retain it until the handler has responded. */
 final class CollectedBody implements BodyReader {
     private final ByteBuf bytes;
 

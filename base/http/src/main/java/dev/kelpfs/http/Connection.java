@@ -26,11 +26,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection. Takes one request at a time from the decoder, passes it to a handler, sends the answer, and
- * closes when necessary. All fields and methods are confined to its event loop, unless said otherwise.
+ * A client connection. Takes one request at a time from the decoder, dispatches it to a handler, sends the response,
+ * and closes when necessary. All fields and methods are confined to the event loop unless noted otherwise.
  *
- * <p>Invariants: at most one exchange is current; the decoder runs only if there is a receiver for the next thing that
- * it decodes; after {@code closing} is set, no handler is called.
+ * <p>Invariants: at most one exchange is current; the decoder runs only if there is a consumer for its next output; no
+ * handler is called after {@code closing} is set.
  */
 final class Connection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
@@ -52,7 +52,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private boolean lingering;
     private boolean headRefused;
     private boolean unflushed;
-    /** Set when the connection has switched from HTTP to messages. */
+    /** Set once the connection has upgraded from HTTP to the message protocol. */
     private @Nullable MessageServerChannel messages;
 
     Connection(ServerContext serverContext, EventLoopState loopState) {
@@ -83,25 +83,22 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return loopState.headEncoder();
     }
 
-    /** The event loop of this connection. For any thread. */
+    /** Returns this connection's event loop. Thread-safe. */
     EventLoop loop() {
         return context.channel().eventLoop();
     }
 
-    /** The allocator for buffers. For any thread. */
+    /** Returns the buffer allocator. Thread-safe. */
     ByteBufAllocator allocator() {
         return context.alloc();
     }
 
-    /**
-     * Whether the kernel can send bytes of files directly to this socket; not with TLS, which must encrypt them. For
-     * any thread.
-     */
+    /** Returns whether this socket supports zero-copy file transfers, which TLS rules out. Thread-safe. */
     boolean sendsFiles() {
         return context.channel() instanceof UnixChannel && context.pipeline().first() == decoder;
     }
 
-    /** Wraps bytes of a file for a connection that {@link #sendsFiles}. For any thread. */
+    /** Wraps a file region for a connection that {@link #sendsFiles}. Thread-safe. */
     KernelFileRegion region(FileBytes bytes) {
         return new KernelFileRegion(bytes, (UnixChannel) context.channel());
     }
@@ -110,10 +107,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return current == exchange && !answered && context.channel().isActive();
     }
 
-    /** Whether the decoder must pause. */
+    /** Returns whether the decoder must pause. */
     boolean isDecodingPaused() {
         if (closing) return true;
-        // Reads no further requests from a client that does not take its answers.
+        // Backpressure: read no more requests from a client that is not consuming its responses.
         return current == null ? !context.channel().isWritable() : !body.wantsBytes();
     }
 
@@ -130,7 +127,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         context = added;
         loopState.add(this);
         added.channel().closeFuture().addListener(closed -> loopState.remove(this));
-        // The channel caches the address at the first call, so it is still known after the close.
+        // The channel caches each address on first access, so that it remains available after close.
         added.channel().remoteAddress();
         added.channel().localAddress();
     }
@@ -185,7 +182,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         ctx.close();
     }
 
-    /** Collects the whole body and passes it to {@code then}; see {@link Exchange#collect}. */
+    /** Buffers the whole body and passes it to {@code then}; see {@link Exchange#collect}. */
     void collect(HttpExchange exchange, int maxBytes, Consumer<ByteBuf> then) {
         if (current != exchange) return;
         if (body.isComplete()) {
@@ -202,8 +199,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Streams the body to a handler on a virtual thread. Reading from the client starts when the handler first reads,
-     * as it may wait for something else before.
+     * Streams the body to a handler on a virtual thread. Reading from the client starts on the handler's first read,
+     * since the handler may block on something else first.
      */
     void streamBody(HttpExchange exchange) {
         if (current != exchange || !body.isUndecided()) return;
@@ -223,7 +220,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         resume();
     }
 
-    /** Writes an answer, unless the exchange is over. */
+    /** Writes a response unless the exchange has ended. */
     void send(HttpExchange exchange, Response response) {
         if (!isCurrent(exchange)) {
             exchange.drop(response);
@@ -232,7 +229,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         try {
             writer.write(exchange, response);
         } catch (RuntimeException bug) {
-            // A part of the answer may have been sent, so the connection must be closed.
+            // Part of the response may already have been sent, so the connection must be closed.
             LOG.error("failed to write the response to {} {}", exchange.request().method(), exchange.request().rawPath(), bug);
             exchange.drop(response);
             closeNow();
@@ -247,7 +244,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 && body.isDrainable(serverContext.options().limits().drainBytes());
     }
 
-    /** Called when the last byte of an answer is written. */
+    /** Called after the last byte of a response has been written. */
     void responded(HttpExchange exchange, int status, boolean keepAlive) {
         answered = true;
         observeEnd(exchange, status);
@@ -258,9 +255,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
         else closeAfterFlush();
     }
 
-    /** Switches from HTTP to messages after this exchange; {@code handler} answers them. */
+    /**
+     * Upgrades the connection from HTTP to the message protocol after this exchange, with {@code handler} serving the
+     * messages.
+     */
     void switchTo(HttpExchange exchange, CharSequence protocol, MessageHandler handler) {
-        // Not now: the decoder is on the call stack and has not reported the end of this request yet.
+        // Deferred, because the decoder is on the call stack and has not yet reported the end of this request.
         loop().execute(() -> {
             if (!isCurrent(exchange)) return;
             answered = true;
@@ -279,19 +279,19 @@ final class Connection extends ChannelInboundHandlerAdapter {
         });
     }
 
-    /** Closes at once, so that the client sees an incomplete answer. */
+    /** Closes the connection immediately, so that the client detects the truncated response. */
     void closeNow() {
         closing = true;
         context.channel().close();
     }
 
-    /** Prepares for the end of the server: closes an idle connection now, a busy one after its answer. */
+    /** Drains the connection for shutdown: closes it now if idle, otherwise after the current response. */
     void drain() {
         if (messages != null) messages.drain();
         else if (current == null && !closing) closeAfterFlush();
     }
 
-    /** Checks the timeouts; called at intervals. */
+    /** Checks the timeouts. Called periodically. */
     void checkTimeouts(long nowNanos) {
         long received = decoder.bytesIn() + (messages == null ? 0 : messages.messages());
         var snapshot = new ClientIdleTimer.Snapshot(waiting(), requests, received, ResponseWriter.outputMark(context.channel()));
@@ -332,7 +332,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         current = exchange;
         answered = false;
-        // Nobody reads a body without content, but clients such as boto3 wait all the same, and take the next answer for this one.
+        // No handler reads an empty body, but clients such as boto3 still wait for 100 Continue and would mistake the
+        // next response for this one.
         if (body.isComplete()) sendContinue();
         try {
             long max = serverContext.options().limits().maxBodyBytes();
@@ -387,7 +388,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Ends the current body with an error: the rest will not come, or cannot be accepted. */
+    /** Fails the current body, because the remainder will not arrive or cannot be accepted. */
     private void abort(RequestBodyException cause) {
         HttpExchange exchange = current;
         if (exchange == null) return;
@@ -396,7 +397,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         else if (collecting) exchange.failUnlessResponded(cause);
     }
 
-    /** Ends the exchange if it is answered and the rest of its body has come, then starts the next one. */
+    /** Ends the exchange once the response is sent and the body fully received, then starts the next one. */
     private void advance() {
         if (body.isComplete()) {
             HttpExchange exchange = current;
@@ -421,7 +422,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         afterDecoding();
     }
 
-    /** Called after all available input is decoded: flushes the output and handles the end of the input. */
+    /** Flushes output and handles end of input. Called after all available input has been decoded. */
     private void afterDecoding() {
         if (unflushed) {
             unflushed = false;
@@ -451,8 +452,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private void closeAfterFlush() {
         if (closing) return;
         closing = true;
-        // If we closed while the client still sends, the system would send a reset and the client could lose the
-        // answer.
+        // Closing while the client is still sending would trigger a TCP reset, and the client could lose the response.
         boolean more = current == null ? decoder.holdsBytes() : !body.isComplete() || body.isBroken();
         boolean linger = !inputEnded && (more || headRefused);
         HttpExchange exchange = current;
@@ -483,7 +483,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         observer.completed(exchange.request(), status, serverContext.runtime().ticker().nanos() - exchange.startNanos());
     }
 
-    /** Runs {@code task} on the loop while this exchange is current; any thread may call. */
+    /** Runs {@code task} on the event loop if the exchange is still current. Thread-safe. */
     private void onLoop(HttpExchange exchange, Runnable task) {
         try {
             loop().execute(() -> {

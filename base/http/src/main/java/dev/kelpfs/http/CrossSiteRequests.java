@@ -5,8 +5,8 @@ import io.netty.handler.codec.http.HttpMethod;
 import java.util.function.Predicate;
 
 /**
- * Cross-site request forgery: a browser also sends requests that pages of other sites make, and it may reach servers that those sites do
- * not. Browsers say so in headers, which other clients do not send.
+ * Protects against cross-site request forgery (CSRF). Browsers send requests on behalf of third-party pages and may
+ * reach servers that those sites cannot. They mark such requests with headers that other clients do not send.
  *
  * <p>Source: https://www.w3.org/TR/fetch-metadata/, and RFC 6454 for {@code Origin}.
  */
@@ -16,8 +16,9 @@ public final class CrossSiteRequests {
     private CrossSiteRequests() {}
 
     /**
-     * Refuses a request that changes something by its method, if it comes from a page of another origin. @param admitted origins whose
-     * pages may make changes
+     * Rejects a cross-origin request that uses an unsafe method.
+     *
+     * @param allowedOrigins matches the origins that may make changes
      */
     static void check(Request request, Predicate<String> admitted) {
         HttpMethod method = request.method();
@@ -25,11 +26,14 @@ public final class CrossSiteRequests {
         if (isForeign(request)) requireAdmitted(request, admitted);
     }
 
-    /** Wraps a handler that changes something whatever the method is, even GET, which links and pictures of other sites can send. */
+    /**
+     * Wraps a handler that mutates state for any method, including GET, which links and images on other sites can
+     * trigger.
+     */
     public static EventLoopHandler refused(EventLoopHandler handler) {
         return exchange -> {
             Request request = exchange.request();
-            // Over plain HTTP, browsers do not say which page a GET comes from.
+            // Over plain HTTP, browsers do not report which page a GET originates from.
             boolean isUnclear = request.isRead() && request.header(SITE).isEmpty()
                     && request.header(HttpHeaderNames.USER_AGENT).filter(name -> name.startsWith("Mozilla/")).isPresent();
             if (isUnclear || (request.isRead() && isForeign(request))) requireAdmitted(request, origin -> false);

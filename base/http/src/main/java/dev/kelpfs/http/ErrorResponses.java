@@ -3,26 +3,29 @@ package dev.kelpfs.http;
 import dev.kelpfs.core.json.JsonText;
 
 /**
- * Turns failures into answers. Called on any thread. A request whose head is malformed never gets here: the server
- * answers that in plain text and closes the connection.
+ * Converts failures to responses. May be called on any thread. Requests with a malformed head never reach it: the
+ * server responds to those in plain text and closes the connection.
  */
 @FunctionalInterface
 public interface ErrorResponses {
-    /** The answer to a request whose handler threw {@code failure}; the server logs unexpected failures. */
+    /** Returns the response to a request whose handler threw {@code failure}. The server logs unexpected failures. */
     Response responseTo(Request request, Throwable failure);
 
-    /** Plain text: the reason of an {@link HttpException} or of a bad body, {@code internal error} for anything else. */
+    /**
+     * Returns plain-text errors: the reason for an {@link HttpException} or an invalid body, and {@code internal error}
+     * for anything else.
+     */
     static ErrorResponses plainText() {
         return (request, failure) -> withRetry(Response.error(statusOf(failure), messageOf(failure)));
     }
 
-    /** {@code {"error":"<message>"}}. */
+    /** Returns JSON errors of the form {@code {"error":"<message>"}}. */
     static ErrorResponses json() {
         return (request, failure) ->
                 withRetry(Response.json(statusOf(failure), "{\"error\":" + JsonText.quote(messageOf(failure)) + "}"));
     }
 
-    /** The status of a failure: its own for {@link HttpException} and {@link RequestBodyException}, else 500. */
+    /** Returns the status of an {@link HttpException} or {@link RequestBodyException}, or 500 for any other failure. */
     static int statusOf(Throwable failure) {
         return switch (failure) {
             case HttpException known -> known.status();
@@ -31,7 +34,7 @@ public interface ErrorResponses {
         };
     }
 
-    /** The message for the client; for an unexpected failure it contains no internals. */
+    /** Returns the client-facing message. Unexpected failures reveal no internal details. */
     static String messageOf(Throwable failure) {
         return switch (failure) {
             case HttpException known -> known.reason();
@@ -40,7 +43,7 @@ public interface ErrorResponses {
         };
     }
 
-    /** Adds {@code Retry-After} to an answer that reports an overload (503). */
+    /** Adds {@code Retry-After} to a 503 (overload) response. */
     static Response withRetry(Response response) {
         return response.status() == 503 ? response.header("Retry-After", "1") : response;
     }

@@ -1,18 +1,16 @@
 package dev.kelpfs.http;
 
 /**
- * Answers requests on the event loop of their connection, called when the head of a request is complete. It must not
- * wait: it replies at once, asks for the body ({@link Exchange#collect}), or hands the exchange on
+ * Handles requests on the connection's event loop, as soon as the request head is complete. It must not block: it
+ * either responds immediately, requests the body ({@link Exchange#collect}), or hands off the exchange
  * ({@link Exchange#offload}).
  */
 @FunctionalInterface
 public interface EventLoopHandler {
-    /**
-     * Deals with one request; whatever it throws is answered by the {@link ErrorResponses} of the server.
-     */
+    /** Handles one request. The server's {@link ErrorResponses} converts any exception to a response. */
     void handle(Exchange exchange) throws Exception;
 
-    /** A handler that runs {@code handler} on a virtual thread for every request. */
+    /** Returns a handler that runs {@code handler} on a virtual thread for every request. */
     static EventLoopHandler blocking(BlockingHandler handler) {
         return exchange -> exchange.offload(handler);
     }

@@ -5,13 +5,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What the connections of one server on one event loop share. Confined to that loop. */
+/** State shared by a server's connections on one event loop. Confined to that loop. */
 final class EventLoopState {
     private final ResponseHeadEncoder headEncoder = new ResponseHeadEncoder();
     private final Set<Connection> connections = new HashSet<>();
     private final Runnable onRemoved;
 
-    /** @param onRemoved called whenever a connection is gone */
+    /**
+     * Creates the state.
+     *
+     * @param onRemoved called whenever a connection is removed
+     */
     EventLoopState(Runnable onRemoved) {
         this.onRemoved = onRemoved;
     }
@@ -28,7 +32,7 @@ final class EventLoopState {
         if (connections.remove(connection)) onRemoved.run();
     }
 
-    /** All connections now; they may come and go while the caller walks through them. */
+    /** Returns a snapshot of the connections, which may open and close while the caller iterates. */
     List<Connection> connections() {
         return new ArrayList<>(connections);
     }

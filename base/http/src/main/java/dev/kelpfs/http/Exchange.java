@@ -7,65 +7,74 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * One request and its one answer. The next request of the same connection waits until this one is answered.
+ * A request and its response. The next request on the same connection waits until the response is sent.
  *
- * <p>{@link #collect} and {@link #offload} are for the event loop, one of them at most once per stage; {@link #respond} and
- * {@link #fail} are for any thread, one of them exactly once, and so is {@link #later}. If the client leaves before, the answer is dropped.
+ * <p>{@link #collect} and {@link #offload} must be called on the event loop, at most one of them per stage.
+ * {@link #respond}, {@link #fail} and {@link #later} may be called from any thread; exactly one of the first two must
+ * be called, exactly once. If the client disconnects first, the response is dropped.
  */
 public interface Exchange {
     Request request();
 
     /**
-     * Collects the whole body and passes it to {@code then}, on the event loop; at once if it has arrived already. The
-     * buffer belongs to the exchange and is valid until the answer is passed on; {@code retain()} it to keep it longer.
-     * Larger than {@code maxBytes}: answered 413. Cut short: {@code then} is never called. What {@code then} throws is
-     * answered by the {@link ErrorResponses}.
+     * Buffers the whole body and passes it to {@code then} on the event loop, immediately if it has already arrived.
+     * The exchange owns the buffer, which is valid until the response is submitted; call {@code retain()} to keep it
+     * longer. A body larger than {@code maxBytes} yields 413, and {@code then} is never called for a truncated body.
+     * Exceptions from {@code then} are handled by the {@link ErrorResponses}.
      */
     void collect(int maxBytes, Consumer<ByteBuf> then);
 
     /**
-     * Runs {@code work} later on the event loop of this connection, after other tasks. Use it to retry when something
-     * was busy and should be free within microseconds, or to continue after another thread has waited. What
-     * {@code work} throws is answered by the {@link ErrorResponses}. Bound how often you call it for one request.
+     * Schedules {@code work} on this connection's event loop, after pending tasks. Use it to retry when a resource is
+     * busy but should be free within microseconds, or to resume after blocking on another thread. Exceptions from
+     * {@code work} are handled by the {@link ErrorResponses}. Callers must bound the number of calls per request.
      */
     void later(Runnable work);
 
-    /** Continues with a handler on a virtual thread. It can read the body as a stream, also if the body was collected before. */
+    /**
+     * Continues with a handler on a virtual thread. The handler can stream the body, even if it has already been
+     * collected.
+     */
     void offload(BlockingHandler handler);
 
-    /** Continues in {@code pool}; a body not collected before is not available. If the pool refuses, 503 is answered. */
+    /**
+     * Continues on {@code pool}. The body is only available if it has already been collected. Responds with 503 if the
+     * pool rejects the task.
+     */
     void offload(Executor pool, Callable<Response> work);
 
     /**
-     * Answers. The server releases the reply's buffers in every case.
+     * Sends the response. The server always releases its buffers.
      *
-     * @throws IllegalStateException if it was answered already
+     * @throws IllegalStateException if a response was already sent
      */
     void respond(Response response);
 
-    /** Answers with the error response for {@code failure}, see {@link ErrorResponses}. */
+    /** Sends the error response for {@code failure}; see {@link ErrorResponses}. */
     void fail(Throwable failure);
 
     /**
-     * Accepts the client's {@code Upgrade} to {@code protocol}: from now on the connection carries short numbered
-     * messages ({@link MessageChannel}), which {@code handler} answers. On the event loop, for requests without a body.
+     * Accepts the client's {@code Upgrade} to {@code protocol}. From then on, the connection carries short numbered
+     * messages ({@link MessageChannel}), which {@code handler} serves. Must be called on the event loop, for a request
+     * without a body.
      *
-     * @throws IllegalStateException if it was answered already
+     * @throws IllegalStateException if a response was already sent
      */
     void takeMessages(CharSequence protocol, MessageHandler handler);
 
     /**
-     * Whether large answers should be produced while they are sent, because many slow clients already hold much memory.
-     * For any thread.
+     * Returns whether large responses should be streamed, because slow clients are already holding a lot of memory.
+     * Thread-safe.
      */
     boolean shouldStreamResponse();
 
     /**
-     * Whether this body should not be collected, because those being collected already hold much memory. The handler
-     * can wait for memory instead and read the body as a stream. Always false for small bodies. For any thread.
+     * Returns whether this body should be streamed rather than collected, because collected bodies are already holding
+     * a lot of memory. The handler can then wait for memory and read the body as a stream. Always false for small
+     * bodies. Thread-safe.
      */
     boolean shouldStreamRequest();
 
-    /** Allocates pooled direct buffers; cheapest on this event loop. */
+    /** Returns the allocator for pooled direct buffers, which is cheapest to use on this event loop. */
     ByteBufAllocator allocator();
 }

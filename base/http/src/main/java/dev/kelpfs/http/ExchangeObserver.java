@@ -1,21 +1,21 @@
 package dev.kelpfs.http;
 
 /**
- * Is notified of every exchange of a server; for metrics, and for headers that all answers carry. Called on event
- * loops; must not wait and must not throw.
+ * Observes every exchange on a server, to record metrics or add common response headers. Called on event loops; must
+ * not block or throw.
  */
 public interface ExchangeObserver {
-    /** Does nothing. */
+    /** A no-op observer. */
     ExchangeObserver NONE = new ExchangeObserver() {};
 
-    /** Called just before the head of an answer is written, error answers included; may add headers to the reply. */
+    /** Called just before a response head is written, including for errors. May add headers to the response. */
     default void responding(Request request, Response response) {}
 
     /**
-     * Called when the answer was handed to the connection, or the client has left before.
+     * Called when the response has been handed to the connection, or the client has disconnected first.
      *
-     * @param status the status sent, 0 if the client left before an answer
-     * @param nanos since the head of the request was complete
+     * @param status the status sent, or 0 if the client disconnected before the response
+     * @param nanos time elapsed since the request head was complete
      */
     default void completed(Request request, int status, long nanos) {}
 }

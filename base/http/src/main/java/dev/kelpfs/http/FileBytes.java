@@ -4,25 +4,30 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Bytes of a file that the kernel can send to a socket without a copy. Called on an event loop, which must not wait for
- * a disk: read the bytes shortly before, so that they are in the page cache.
+ * A file region that the kernel can send to a socket without copying. Its methods run on an event loop, which must not
+ * block on disk I/O, so read the bytes shortly beforehand to bring them into the page cache.
  */
 public interface FileBytes {
-    /** How many there are, 1 or more. */
+    /** Returns the number of bytes, at least 1. */
     long count();
 
     /**
-     * Moves bytes to a socket that does not wait.
+     * Transfers bytes to a non-blocking socket.
      *
-     * @param socket descriptor of the socket
-     * @param from first byte to move, counted from the first of these bytes
-     * @return bytes moved, 0 if the socket is full, or a negative number if they have to be copied by {@link #read}
+     * @param socket the socket's file descriptor
+     * @param from offset of the first byte to send, relative to this region
+     * @return the number of bytes sent, 0 if the socket buffer is full, or a negative number if they must be copied
+     *     with {@link #read}
      */
     long sendTo(int socket, long from) throws IOException;
 
-    /** Copies bytes from {@code from} on into a buffer. @return bytes copied, at least 1 */
+    /**
+     * Copies bytes into a buffer, starting at {@code from}.
+     *
+     * @return the number of bytes copied, at least 1
+     */
     int read(ByteBuffer target, long from) throws IOException;
 
-    /** Called once, when the bytes are sent or will not be sent. */
+    /** Called exactly once, after the bytes have been sent or abandoned. */
     void release();
 }

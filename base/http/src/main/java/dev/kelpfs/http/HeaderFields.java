@@ -3,10 +3,7 @@ package dev.kelpfs.http;
 import io.netty.util.AsciiString;
 import java.util.Arrays;
 
-/**
- * Header fields of an answer in the order in which they were set. Names are compared without case. Not safe for
- * threads.
- */
+/** Response header fields in insertion order. Names are case-insensitive. Not thread-safe. */
 final class HeaderFields {
     private static final int FIRST_CAPACITY = 12;
     private static final boolean[] TOKEN = tokenCharacters();
@@ -15,7 +12,7 @@ final class HeaderFields {
     private CharSequence[] values = new CharSequence[FIRST_CAPACITY];
     private int size;
 
-    /** Whether {@code name} may be the name of a header: one or more token characters of RFC 9110, 5.6.2. */
+    /** Returns whether {@code name} is a valid header name: one or more token characters (RFC 9110, 5.6.2). */
     static boolean isName(CharSequence name) {
         int length = name.length();
         for (int i = 0; i < length; i++) {
@@ -54,7 +51,7 @@ final class HeaderFields {
         values[size++] = value;
     }
 
-    /** Replaces the first field of that name in its place, drops further ones, or adds one. */
+    /** Replaces the first field with this name in place and removes any others, or adds the field if absent. */
     void set(CharSequence name, CharSequence value) {
         int first = indexOf(name);
         if (first < 0) {

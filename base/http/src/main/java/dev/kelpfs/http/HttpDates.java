@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Dates of HTTP headers in their one fixed form, {@code Sun, 06 Nov 1994 08:49:37 GMT}, to the second.
+ * Formats and parses fixed-format HTTP dates, such as {@code Sun, 06 Nov 1994 08:49:37 GMT}, with second precision.
  *
  * <p>Source: docs/protocol/volume-server.md, Reading a file; RFC 9110, 5.6.7.
  */
@@ -22,7 +22,11 @@ public final class HttpDates {
 
     private HttpDates() {}
 
-    /** @throws IllegalArgumentException for a year that has not four digits */
+    /**
+     * Formats a time.
+     *
+     * @throws IllegalArgumentException if the year does not fit in four digits
+     */
     public static String format(Instant time) {
         if (time.isBefore(FIRST) || !time.isBefore(END)) {
             throw new IllegalArgumentException("the year of an HTTP date must be between 0 and 9999, got " + time);
@@ -37,7 +41,7 @@ public final class HttpDates {
         return digits(out, utc.getSecond(), 2).append(" GMT").toString();
     }
 
-    /** Reads the fixed form; the weekday need not fit the date. Empty for everything else. */
+    /** Parses the fixed format, or returns empty for anything else. The weekday need not match the date. */
     public static Optional<Instant> parse(CharSequence text) {
         if (text.length() != LAYOUT.length() || !hasLayout(text)) return Optional.empty();
         String day = text.subSequence(0, 3).toString();
@@ -53,7 +57,10 @@ public final class HttpDates {
         }
     }
 
-    /** Digits stand where the layout has 0, letters where it has d or m, and everything else is equal. */
+    /**
+     * Returns whether the text matches the layout, where 0 stands for a digit, d and m for letters, and all else is
+     * literal.
+     */
     private static boolean hasLayout(CharSequence text) {
         for (int i = 0; i < LAYOUT.length(); i++) {
             char layoutChar = LAYOUT.charAt(i);

@@ -3,8 +3,8 @@ package dev.kelpfs.http;
 import dev.kelpfs.core.Refusal;
 
 /**
- * An answer other than success, thrown by a handler or by the server itself and rendered by {@link ErrorResponses}. The
- * message is shown to the client.
+ * An error response, thrown by a handler or the server itself and rendered by {@link ErrorResponses}. The message is
+ * shown to the client.
  */
 public class HttpException extends RuntimeException implements Refusal {
     private static final long serialVersionUID = 1L;
@@ -13,9 +13,14 @@ public class HttpException extends RuntimeException implements Refusal {
 
     private final int status;
 
-    /** @param status 400 to 599 */
+    /**
+     * Creates an exception.
+     *
+     * @param status the HTTP status, from 400 to 599
+     */
     public HttpException(int status, String message) {
-        // No stack trace: this is an ordinary outcome, and an attacker must not make the server spend time on traces.
+        // No stack trace: this is a normal outcome, and an attacker must not be able to make the server spend time on
+        // traces.
         super(message, null, false, false);
         if (status < FIRST_ERROR || status > LAST_ERROR) {
             throw new IllegalArgumentException("error status must be between 400 and 599, got " + status);
@@ -27,7 +32,7 @@ public class HttpException extends RuntimeException implements Refusal {
         return status;
     }
 
-    /** The message, never null. */
+    /** Returns the message, never null. */
     public String reason() {
         String message = getMessage();
         return message == null ? "" : message;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An exchange of one {@link Connection}. */
+/** An exchange on a {@link Connection}. */
 final class HttpExchange implements Exchange {
     private static final Logger LOG = LoggerFactory.getLogger(HttpExchange.class);
     private static final int FIRST_SERVER_ERROR = 500;
@@ -22,7 +22,8 @@ final class HttpExchange implements Exchange {
     private final long startNanos;
     private final boolean keepAliveWanted;
     private final AtomicBoolean replied = new AtomicBoolean();
-    // For the event loop; collected also for the thread that drops an answer after the loop has stopped.
+    // Confined to the event loop, except that collected is also accessed by a thread dropping a response after the loop
+    // has stopped.
     private @Nullable ByteBuf collected;
     private @Nullable StreamedResponse stream;
 
@@ -103,7 +104,9 @@ final class HttpExchange implements Exchange {
         respond(errorResponse(failure));
     }
 
-    /** Answers a failure that the server noticed itself; it is only logged if the handler has answered already. */
+    /**
+     * Responds to a failure detected by the server. If the handler has already responded, the failure is only logged.
+     */
     void failUnlessResponded(Throwable failure) {
         if (replied.compareAndSet(false, true)) deliver(errorResponse(failure));
         else if (!(failure instanceof HttpException || failure instanceof RequestBodyException)) {
@@ -111,7 +114,7 @@ final class HttpExchange implements Exchange {
         }
     }
 
-    /** Sends an answer in place of one that failed before its first byte. */
+    /** Sends a response, possibly replacing one that failed before its first byte. */
     void deliver(Response response) {
         if (connection.loop().inEventLoop()) {
             connection.send(this, response);
@@ -163,21 +166,21 @@ final class HttpExchange implements Exchange {
         stream = running;
     }
 
-    /** Frees an answer that is not sent because the exchange is over. */
+    /** Releases a response that will not be sent because the exchange has ended. */
     void drop(Response response) {
         response.release();
         releaseCollected();
     }
 
-    /** Ends the exchange, after the answer or when the client has left; stops a stream that still runs. */
+    /** Ends the exchange after the response or a client disconnect, aborting any stream that is still running. */
     void end() {
         if (stream != null) stream.cut();
         stream = null;
     }
 
     /**
-     * Frees the collected body after the handler has answered. Not earlier, even if the client has left: the handler
-     * may still read it on another thread.
+     * Releases the collected body once the handler has responded. This must not happen earlier, even if the client has
+     * disconnected, because the handler may still be reading it on another thread.
      */
     void releaseCollected() {
         ByteBuf bytes = collected;
@@ -203,7 +206,7 @@ final class HttpExchange implements Exchange {
         }
         if (response.responseBody() instanceof ResponseBody.Stream body && ResponseWriter.sendsBody(this, response)) {
             if (!replied.compareAndSet(false, true)) throw new IllegalStateException("response already sent");
-            // This is a virtual thread, which may wait, so it writes the body itself.
+            // This virtual thread may block, so it writes the body itself.
             new StreamedResponse(connection, this, response, body).run();
         } else {
             respond(response);

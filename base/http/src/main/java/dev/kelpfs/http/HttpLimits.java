@@ -1,18 +1,18 @@
 package dev.kelpfs.http;
 
 /**
- * Limits of one server for its clients.
+ * Per-server limits on clients.
  *
- * @param maxUriBytes longest request line; above, 414
- * @param maxHeaderBytes all header lines of a request together; above, 431
- * @param maxHeaders header lines of a request; above, 431
- * @param maxBodyBytes largest request body; above, 413
- * @param maxConnections open connections of the server, of which one address gets at most three quarters; further ones get 503 and are
- *     closed
- * @param requestWindowBytes body bytes of one request that wait in memory for a handler
- * @param responseWindowBytes body bytes of one answer that wait in memory for the client
- * @param drainBytes request body that a handler left unread and that is thrown away to keep the connection; a longer
- *     rest closes it
+ * @param maxUriBytes maximum request line length; 414 if exceeded
+ * @param maxHeaderBytes maximum total size of a request's headers; 431 if exceeded
+ * @param maxHeaders maximum number of request headers; 431 if exceeded
+ * @param maxBodyBytes maximum request body size; 413 if exceeded
+ * @param maxConnections maximum number of open connections, at most three quarters of them from one address; excess
+ *     connections receive 503 and are closed
+ * @param requestWindowBytes body bytes buffered per request while waiting for the handler
+ * @param responseWindowBytes body bytes buffered per response while waiting for the client
+ * @param drainBytes maximum amount of unread request body that is discarded to keep the connection alive; a longer
+ *     remainder closes it
  */
 public record HttpLimits(
         int maxUriBytes,
@@ -39,8 +39,8 @@ public record HttpLimits(
     }
 
     /**
-     * 64 KiB of request line and of headers, 256 headers, bodies of any length, 20,000 connections, buffers of 512 KiB
-     * for request bodies and 256 KiB for answers, 256 KiB drained.
+     * Returns the defaults: 64 KiB each for the request line and headers, 256 headers, unlimited body size, 20,000
+     * connections, 512 KiB request and 256 KiB response windows, and a 256 KiB drain limit.
      */
     public static HttpLimits defaults() {
         return DEFAULTS;

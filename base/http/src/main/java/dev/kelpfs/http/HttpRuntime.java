@@ -27,19 +27,22 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What all HTTP servers of one process share: event loops, buffers, virtual threads for handlers that wait, clocks.
- * Made once per process, closed after the last server. Safe for all threads.
+ * Resources shared by all HTTP servers in a process: event loops, buffers, virtual threads for blocking handlers, and
+ * clocks. Create one per process and close it after the last server. Thread-safe.
  */
 public final class HttpRuntime implements AutoCloseable {
     private static final int PAGE_BYTES = 8 << 10;
-    /** Chunks of 1 MiB, so that an idle arena keeps little memory. */
+    /** Selects 1 MiB chunks, so that an idle arena retains little memory. */
     private static final int CHUNK_ORDER = 7;
-    /** Number of freed buffers of each size that an event loop keeps for reuse. */
+    /** Number of released buffers per size class that an event loop caches for reuse. */
     private static final int SMALL_CACHED = 256;
     private static final int NORMAL_CACHED = 32;
     private static final int CLOSE_SECONDS = 5;
 
-    /** Memory for streamed request bodies, and as much again for answers: each an eighth of the direct memory of servers. */
+    /**
+     * Memory budget for streamed request bodies, and separately for responses: each is an eighth of a server's direct
+     * memory.
+     */
     private static final long WINDOW_BYTES = 64 << 20;
     private static final long COLLECTED_BYTES = 32 << 20;
 
@@ -65,11 +68,11 @@ public final class HttpRuntime implements AutoCloseable {
     }
 
     /**
-     * Starts the event loops; on epoll where the system has it.
+     * Starts the event loops, using epoll where available.
      *
-     * @param loopThreads event loop threads, at least 1; one per core is a good number
-     * @param clock for the {@code Date} header
-     * @param ticker for timeouts and durations
+     * @param loopThreads number of event loop threads, at least 1; one per core works well
+     * @param clock the clock for the {@code Date} header
+     * @param ticker the time source for timeouts and durations
      */
     public static HttpRuntime start(int loopThreads, InstantSource clock, Ticker ticker) {
         return start(loopThreads, clock, ticker, Epoll.isAvailable());
@@ -80,7 +83,7 @@ public final class HttpRuntime implements AutoCloseable {
         IoHandlerFactory io = epoll ? RegisteredEpollChannel.factory() : NioIoHandler.newFactory();
         EventLoopGroup loops =
                 new MultiThreadIoEventLoopGroup(loopThreads, new DefaultThreadFactory("kelp-http", true), io);
-        // One direct arena for each event loop, but only one on the heap, because bodies use direct buffers.
+        // One direct arena per event loop, but only one heap arena, because bodies use direct buffers.
         PooledByteBufAllocator allocator = new PooledByteBufAllocator(
                 true, 1, loopThreads, PAGE_BYTES, CHUNK_ORDER, SMALL_CACHED, NORMAL_CACHED, false);
         ExecutorService handlers =
@@ -88,29 +91,29 @@ public final class HttpRuntime implements AutoCloseable {
         return new HttpRuntime(loops, epoll, allocator, handlers, clock, ticker);
     }
 
-    /** The pooled buffers of this process; direct by default. */
+    /** Returns the process-wide pooled allocator, which prefers direct buffers. */
     public ByteBufAllocator allocator() {
         return allocator;
     }
 
-    /** Memory outside the heap that the buffers take, those kept for the next request included. */
+    /** Returns the off-heap memory used by buffers, including pooled free buffers. */
     public long bufferBytes() {
         return allocator.metric().usedDirectMemory();
     }
 
-    /** Stops the event loops and interrupts handlers that still run; close the servers first. */
+    /** Stops the event loops and interrupts running handlers. Close the servers first. */
     @Override
     public void close() {
         handlers.shutdownNow();
         loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** The event loops, for code that makes connections of its own. */
+    /** Returns the event loops, for code that opens its own connections. */
     public EventLoopGroup loops() {
         return loops;
     }
 
-    /** The channel class that fits the event loops. */
+    /** Returns the channel class that matches the event loops. */
     public Class<? extends Channel> channelType() {
         return epoll ? EpollSocketChannel.class : NioSocketChannel.class;
     }
@@ -119,12 +122,12 @@ public final class HttpRuntime implements AutoCloseable {
         return epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
     }
 
-    /** The channel class for Unix sockets that fits the event loops. */
+    /** Returns the Unix socket channel class that matches the event loops. */
     Class<? extends ServerChannel> localServerChannelType() {
         return epoll ? EpollServerDomainSocketChannel.class : NioServerDomainSocketChannel.class;
     }
 
-    /** The address of a Unix socket for {@link #localServerChannelType}. */
+    /** Returns the Unix socket address to use with {@link #localServerChannelType}. */
     SocketAddress localAddress(Path socket) {
         return epoll ? new DomainSocketAddress(socket.toString()) : UnixDomainSocketAddress.of(socket);
     }

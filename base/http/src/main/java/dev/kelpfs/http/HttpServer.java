@@ -20,7 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A listening HTTP/1.1 server. Safe for all threads. */
+/** A listening HTTP/1.1 server. Thread-safe. */
 public final class HttpServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
     private static final int ACCEPT_QUEUE = 1024;
@@ -37,10 +37,11 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /**
-     * Listens on all addresses of the options, or fails. It skips an address that this machine does not have (IPv6
-     * switched off) if another one of the same list works, and an optional address that is taken.
+     * Starts a server that listens on all configured addresses. An address that this host does not have (for example,
+     * with IPv6 disabled) is skipped if another in the same list works, as is an optional address that is already in
+     * use.
      *
-     * @throws IOException if an address cannot be bound; the message names it
+     * @throws IOException if an address cannot be bound; the message includes the address
      */
     public static HttpServer start(HttpRuntime runtime, HttpServerOptions options, Routes routes) throws IOException {
         ServerContext serverContext = new ServerContext(runtime, options, routes);
@@ -56,9 +57,9 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /**
-     * Listens on a Unix socket only; the addresses of the options are not used.
+     * Starts a server that listens only on a Unix socket, ignoring the addresses in the options.
      *
-     * @throws IOException if the socket cannot be made; the message names it
+     * @throws IOException if the socket cannot be created; the message includes its path
      */
     public static HttpServer startLocal(HttpRuntime runtime, HttpServerOptions options, Routes routes, Path socket) throws IOException {
         ServerContext serverContext = new ServerContext(runtime, options, routes);
@@ -73,22 +74,22 @@ public final class HttpServer implements AutoCloseable {
         return server;
     }
 
-    /** The port it listens on, also when the options said 0. */
+    /** Returns the bound port, even if the options specified 0. */
     public int port() {
         return portOf(listeners.get(0));
     }
 
-    /** Where it listens, Unix sockets left out. */
+    /** Returns the bound addresses, excluding Unix sockets. */
     public List<InetSocketAddress> addresses() {
         return listeners.stream().map(Channel::localAddress)
                 .filter(InetSocketAddress.class::isInstance).map(InetSocketAddress.class::cast).toList();
     }
 
     /**
-     * Listens on a Unix socket too, in plain text: only users who may write to its file can connect. The file must not exist; it is deleted
-     * when this server closes.
+     * Additionally listens on a plaintext Unix socket, which only users with write access to its file can connect to.
+     * The file must not exist, and is deleted when this server closes.
      *
-     * @throws IOException if the socket cannot be made; the message names it
+     * @throws IOException if the socket cannot be created; the message includes its path
      */
     public void listen(Path socket) throws IOException {
         ServerBootstrap bootstrap = bootstrap(serverContext, Optional.empty()).channel(serverContext.runtime().localServerChannelType());
@@ -98,15 +99,15 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /**
-     * Accepts no new connections, lets running requests finish until the drain timeout, then closes the other
-     * connections. Waits for all that; not for an event loop.
+     * Stops accepting connections, waits up to the drain timeout for in-flight requests, then closes the remaining
+     * connections. Blocks, so it must not be called on an event loop.
      */
     @Override
     public void close() {
         close(serverContext.options().timeouts().drain());
     }
 
-    /** The same with a shorter time for running requests. */
+    /** Like {@link #close()}, but with a shorter drain timeout. */
     public void close(Duration atMost) {
         listeners.forEach(listener -> listener.close().awaitUninterruptibly());
         Duration usual = serverContext.options().timeouts().drain();

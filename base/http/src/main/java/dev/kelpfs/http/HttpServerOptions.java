@@ -7,15 +7,16 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Options of an HTTP server.
+ * HTTP server options.
  *
- * @param addresses where to listen, see {@link ListenAddresses}; with port 0 in the first, all listen on the port that it
- *     was given
- * @param additionalAddresses optional addresses: if one is taken, the server logs that and starts without it; port 0 as above
- * @param errors turns failures into answers
- * @param observer is notified of every exchange
- * @param tls empty for plain text
- * @param changesFrom whether pages of an origin, such as {@code https://files.example.org}, may send requests that change something
+ * @param addresses the addresses to listen on (see {@link ListenAddresses}); if the first has port 0, all use the port
+ *     assigned to it
+ * @param additionalAddresses optional addresses; if one is in use, the server logs it and starts without it. Port 0
+ *     works as above
+ * @param errors converts failures to responses
+ * @param observer notified of every exchange
+ * @param tls the TLS settings, or empty for plaintext
+ * @param allowedOrigins tests whether an origin, such as {@code https://files.example.org}, may send mutating requests
  */
 public record HttpServerOptions(
         List<InetSocketAddress> addresses,
@@ -33,7 +34,7 @@ public record HttpServerOptions(
         if (addresses.isEmpty()) throw new IllegalArgumentException("at least one listen address is required");
     }
 
-    /** Default limits and timeouts, errors in plain text, no observer. */
+    /** Returns options with default limits and timeouts, plain-text errors and no observer. */
     public static HttpServerOptions on(List<InetSocketAddress> addresses) {
         return new HttpServerOptions(addresses, List.of(), HttpLimits.defaults(), HttpTimeouts.defaults(),
                 ErrorResponses.plainText(), ExchangeObserver.NONE, Optional.empty(), origin -> false);

@@ -3,16 +3,17 @@ package dev.kelpfs.http;
 import java.time.Duration;
 
 /**
- * How long a server waits for a client. The time in which the server itself works on a request does not count.
+ * Timeouts for waiting on a client. Time that the server spends processing a request does not count.
  *
- * @param idle without a byte in either direction between requests, or while an answer is taken; then the connection is
- *     closed
- * @param head from the first byte of a request to the end of its headers; then 408
- * @param body without a byte of an expected body; then 408
- * @param minBodyBytesPerSecond average speed of a body, asked for once {@code body} has passed; slower: 408. 0 for any
- * @param linger after an answer that closes the connection although the client still sends: for this time the server
- *     reads and drops the input, so that the client can read the answer
- * @param drain how long {@link HttpServer#close} waits for running requests
+ * @param idle maximum time with no traffic in either direction, between requests or while sending a response; the
+ *     connection is then closed
+ * @param head maximum time from the first byte of a request to the end of its headers; 408 if exceeded
+ * @param body maximum gap while receiving a body; 408 if exceeded
+ * @param minBodyBytesPerSecond minimum average body rate, enforced once {@code body} has elapsed; 408 if slower. 0
+ *     disables the check
+ * @param linger how long the server reads and discards input after a closing response while the client is still
+ *     sending, so that the client can read the response
+ * @param drain how long {@link HttpServer#close} waits for in-flight requests
  */
 public record HttpTimeouts(
         Duration idle, Duration head, Duration body, int minBodyBytesPerSecond, Duration linger, Duration drain) {
@@ -31,7 +32,7 @@ public record HttpTimeouts(
         if (drain.isNegative()) throw new IllegalArgumentException("drain must not be negative, got " + drain);
     }
 
-    /** Idle 30 s, head 20 s, body 30 s and at least 512 bytes a second, linger 2 s, drain 10 s. */
+    /** Returns the defaults: idle 30 s, head 20 s, body 30 s at 512 bytes/s or more, linger 2 s, drain 10 s. */
     public static HttpTimeouts defaults() {
         return DEFAULTS;
     }

@@ -31,15 +31,23 @@ final class IncomingBody {
     private @Nullable Consumer<ByteBuf> whenCollected;
     private @Nullable BodyQueue queue;
     private boolean queueFull;
-    /** Bytes that this body takes of the budget for collected bodies. */
+    /** Bytes charged to the collected-body budget for this body. */
     private int countedBytes;
 
-    /** @param collecting the budget that all collected bodies share */
+    /**
+     * Creates a receiver.
+     *
+     * @param collecting the budget shared by all collected bodies
+     */
     IncomingBody(BufferBudget collecting) {
         this.collecting = collecting;
     }
 
-    /** Starts the body of a new request. @param lengthBytes as announced, {@link Request#UNKNOWN_LENGTH} for chunks */
+    /**
+     * Starts the body of a new request.
+     *
+     * @param lengthBytes the declared length, or {@link Request#UNKNOWN_LENGTH} for a chunked body
+     */
     void begin(long lengthBytes) {
         mode = lengthBytes == 0 ? Mode.COMPLETE : Mode.UNDECIDED;
         broken = false;
@@ -57,7 +65,7 @@ final class IncomingBody {
         return mode == Mode.UNDECIDED;
     }
 
-    /** Whether the next piece can be accepted now. */
+    /** Returns whether the next piece can be accepted now. */
     boolean wantsBytes() {
         return switch (mode) {
             case COMPLETE, UNDECIDED -> false;
@@ -66,7 +74,7 @@ final class IncomingBody {
         };
     }
 
-    /** Whether the rest of the body can still come and is small enough to be read and dropped. */
+    /** Returns whether the rest of the body can still arrive and is small enough to discard. */
     boolean isDrainable(int drainBytes) {
         if (mode == Mode.COMPLETE) return !broken;
         return !broken && (announcedBytes < 0 || announcedBytes - receivedBytes <= drainBytes);
@@ -90,7 +98,10 @@ final class IncomingBody {
         whenCollected = then;
     }
 
-    /** Whether a body of this length counts towards the budget; smaller ones cost little more than their connection. */
+    /**
+     * Returns whether a body of this length counts against the budget. Smaller ones cost little more than the
+     * connection itself.
+     */
     static boolean counts(long announcedBytes) {
         return announcedBytes < 0 || announcedBytes > UNCOUNTED_BYTES;
     }
@@ -110,7 +121,7 @@ final class IncomingBody {
         queueFull = false;
     }
 
-    /** Drops the rest of the body, because the answer is sent. */
+    /** Discards the rest of the body after the response has been sent. */
     void discard() {
         releaseTargets();
         if (mode != Mode.COMPLETE) mode = Mode.DISCARDING;
@@ -119,7 +130,7 @@ final class IncomingBody {
     /** The result of {@link #accept}. */
     enum Accepted { YES, TOO_LARGE, TOO_MUCH_DISCARDED }
 
-    /** Takes a piece over. */
+    /** Accepts a piece and takes ownership of it. */
     Accepted accept(ByteBuf piece, ByteBufAllocator allocator, long maxBodyBytes, int drainBytes) {
         int bytes = piece.readableBytes();
         receivedBytes += bytes;
@@ -141,7 +152,11 @@ final class IncomingBody {
         return Accepted.YES;
     }
 
-    /** Ends the body after its last piece. @return the receiver of the collected body, if there is one */
+    /**
+     * Completes the body after its last piece.
+     *
+     * @return the callback for the collected body, if any
+     */
     @Nullable Consumer<ByteBuf> end() {
         Mode was = mode;
         mode = Mode.COMPLETE;
@@ -152,14 +167,18 @@ final class IncomingBody {
         return then;
     }
 
-    /** The collected bytes, which the caller now owns; empty if none came. */
+    /** Returns the collected bytes, transferring ownership to the caller. The buffer is empty if none were received. */
     ByteBuf takeCollected(ByteBufAllocator allocator) {
         ByteBuf taken = collected;
         collected = null;
         return taken == null ? allocator.buffer(0) : taken;
     }
 
-    /** Ends the body with an error. @return whether a handler on the event loop waited for the collected body */
+    /**
+     * Fails the body.
+     *
+     * @return whether a handler on the event loop was waiting for the collected body
+     */
     boolean abort(RequestBodyException cause) {
         broken = true;
         stopCollecting();
@@ -176,7 +195,7 @@ final class IncomingBody {
         return broken;
     }
 
-    /** Frees the bytes that no reader has taken. */
+    /** Releases any bytes that no reader has consumed. */
     void releaseTargets() {
         stopCollecting();
         if (collected != null) collected.release();
@@ -193,7 +212,7 @@ final class IncomingBody {
             return;
         }
         if (collected == null) {
-            // The buffer grows with the bytes that arrive, so a large Content-Length alone takes no memory.
+            // Grow the buffer as bytes arrive, so that a large Content-Length alone uses no memory.
             int likely = announcedBytes < 0 ? piece.readableBytes() : (int) Math.min(announcedBytes, FIRST_BUFFER_BYTES);
             collected = allocator.buffer(likely, maxCollectBytes);
         }

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 
-/** {@link FileBytes} as Netty sends them. Confined to one event loop. */
+/** Adapts {@link FileBytes} to a Netty file region. Confined to one event loop. */
 final class KernelFileRegion extends AbstractReferenceCounted implements FileRegion {
     private static final int COPIED_BYTES = 64 << 10;
 

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The parameters that a kind of request knows. Finds those that a client gave but that would have no effect: {@code TTL=1m} or
- * {@code data_center=a}, and a second value that differs from the first. Unknown parameters are allowed, because links often carry some
- * for other programs. Immutable.
+ * The query parameters recognized by one type of request. Detects parameters that would silently have no effect:
+ * misspellings such as {@code TTL=1m} or {@code data_center=a}, and repeats with conflicting values. Unknown parameters
+ * are allowed, because links often carry parameters meant for other applications. Immutable.
  */
 public final class KnownParameters {
     private final Set<String> names;
@@ -22,12 +22,20 @@ public final class KnownParameters {
         for (String name : names) nameByLetters.put(letters(name), name);
     }
 
-    /** @param names that differ in more than capitals, dots, dashes and underscores */
+    /**
+     * Creates a parameter set.
+     *
+     * @param names the names, which must differ in more than case, dots, dashes and underscores
+     */
     public static KnownParameters of(List<String> names) {
         return new KnownParameters(names);
     }
 
-    /** @return what is wrong and what to write instead; empty if every known parameter has one clear value */
+    /**
+     * Validates a query.
+     *
+     * @return the problem and how to fix it, or empty if every known parameter has a single unambiguous value
+     */
     public Optional<String> fault(Query query) {
         if (query.isEmpty()) return Optional.empty();
         for (Map.Entry<String, List<String>> given : query.values().entrySet()) {
@@ -39,7 +47,7 @@ public final class KnownParameters {
         return fault(query.values().keySet());
     }
 
-    /** The same for names alone. */
+    /** Validates parameter names only. */
     public Optional<String> fault(Collection<String> given) {
         for (String text : given) {
             if (names.contains(text)) continue;
@@ -49,7 +57,11 @@ public final class KnownParameters {
         return Optional.empty();
     }
 
-    /** @throws HttpException 400 with the {@linkplain #fault fault} of a request that changes something, or of its escapes */
+    /**
+     * Validates the query of a mutating request.
+     *
+     * @throws HttpException 400 if the query has a {@linkplain #fault fault} or an invalid escape
+     */
     public void require(Request request) {
         if (request.rawQuery().isEmpty()) return;
         Query query = request.query();

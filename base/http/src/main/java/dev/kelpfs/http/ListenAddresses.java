@@ -6,16 +6,20 @@ import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
 
-/** Finds the addresses on which a server must listen: all addresses of its host name, so that every client can reach it. */
+/**
+ * Resolves the addresses that a server must listen on: every address of its host name, so that all clients can reach
+ * it.
+ */
 public final class ListenAddresses {
     private ListenAddresses() {}
 
     /**
-     * All addresses of {@code host}, IPv4 first; the wildcard address for the empty text, {@code 0.0.0.0} and {@code ::}.
+     * Returns all addresses of {@code host}, IPv4 first. The empty string, {@code 0.0.0.0} and {@code ::} yield the
+     * wildcard address.
      *
-     * @param host a name or a literal address, IPv6 with or without brackets
-     * @param port 0 lets the system choose
-     * @throws UnknownHostException if the name cannot be resolved; the message contains it
+     * @param host a host name or literal address; brackets around IPv6 are optional
+     * @param port the port, or 0 for an ephemeral one
+     * @throws UnknownHostException if the name cannot be resolved; the message includes the name
      */
     public static List<InetSocketAddress> of(String host, int port) throws UnknownHostException {
         String withoutBrackets = host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
@@ -36,7 +40,7 @@ public final class ListenAddresses {
                 .toList();
     }
 
-    /** This machine's own address, for tools that run on it, unless one of {@code addresses} reaches it already. */
+    /** Returns the loopback address for local tools, unless one of {@code addresses} already covers it. */
     public static List<InetSocketAddress> loopbackBeside(List<InetSocketAddress> addresses) {
         boolean reachable = addresses.stream().map(InetSocketAddress::getAddress)
                 .anyMatch(ip -> ip.isAnyLocalAddress() || ip.isLoopbackAddress());

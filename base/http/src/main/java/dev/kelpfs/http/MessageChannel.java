@@ -14,21 +14,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One end of a connection that has switched from HTTP to short messages, many of which can be under way at once.
- * Messages sent in the same turn of the event loop go out with one system call. Confined to its event loop.
+ * One end of a connection that has been upgraded from HTTP to short, multiplexed messages. Messages sent in the same
+ * event loop iteration are batched into one system call. Confined to its event loop.
  *
- * <p>Layout of a message: length of the rest in bytes (4 bytes, big-endian), id by which an answer finds its request (4
- * bytes), content.
+ * <p>Message layout: length of the remainder in bytes (4 bytes, big-endian), correlation id (4 bytes), content.
  */
 public abstract class MessageChannel extends ByteToMessageDecoder {
-    /** Longest content of a message. */
+    /** Maximum size of a message's content. */
     public static final int MAX_BYTES = 512 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(MessageChannel.class);
     private static final int LENGTH_BYTES = Integer.BYTES;
     private static final int ID_BYTES = Integer.BYTES;
     private static final int LIKELY_BYTES = 16 << 10;
-    /** Messages are sent at once when this many bytes are gathered; more would not make the system call cheaper for each. */
+    /**
+     * Batch size at which messages are written immediately; larger batches would not reduce the per-message system call
+     * cost.
+     */
     private static final int GATHERED_BYTES = 64 << 10;
 
     @SuppressWarnings("NullAway.Init") // set when the handler is added to the pipeline
@@ -36,19 +38,19 @@ public abstract class MessageChannel extends ByteToMessageDecoder {
     private @Nullable ByteBuf gathered;
     private boolean flushing;
 
-    /** Called for each message; the content is valid until this returns. */
+    /** Called for each message. The content is only valid until this method returns. */
     protected abstract void received(int id, ByteBuf content);
 
-    /** The connection is closed; called once. */
+    /** Called once, when the connection is closed. */
     protected abstract void closed();
 
-    /** The connection. */
+    /** Returns the underlying channel. */
     protected final Channel channel() {
         return context.channel();
     }
 
     /**
-     * Sends a message, after all that were sent before.
+     * Sends a message, preserving order.
      *
      * @param content appends the content to the buffer
      */
@@ -111,20 +113,20 @@ public abstract class MessageChannel extends ByteToMessageDecoder {
 
     @Override
     protected final void decodeLast(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
-        // The connection is closed, so the remaining messages cannot be answered.
+        // The connection is closed, so there is no way to respond to the remaining messages.
         in.skipBytes(in.readableBytes());
     }
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
-        // Replaces the inherited method, which reads on even if reading is switched off.
+        // Overrides the inherited method, which keeps reading even when auto-read is off.
         discardSomeReadBytes();
         ctx.fireChannelReadComplete();
     }
 
     @Override
     public final void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-        // The other end has closed its side, so it waits for no answers.
+        // The peer has closed its side, so it expects no more responses.
         if (event instanceof ChannelInputShutdownEvent || event instanceof SslCloseCompletionEvent) ctx.close();
     }
 

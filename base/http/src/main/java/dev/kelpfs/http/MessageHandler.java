@@ -4,37 +4,37 @@ import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 
 /**
- * Answers short messages of a connection that has switched from HTTP ({@link Exchange#takeMessages}). Called on event
- * loops; must not wait there, and may answer in any order.
+ * Handles short messages on a connection that has been upgraded from HTTP ({@link Exchange#upgradeToMessages}). Called
+ * on event loops and must not block. Responses may be sent in any order.
  */
 @FunctionalInterface
 public interface MessageHandler {
     /**
-     * Handles one message. An exception closes the connection.
+     * Handles one message. Throwing closes the connection.
      *
-     * @param content valid until this returns; copy it to keep it longer
+     * @param content only valid until this method returns; copy it to keep it longer
      */
     void handle(ByteBuf content, Sender sender);
 
-    /** The sender of one message, who waits for the answer. */
+    /** The sender of a message, awaiting the response. */
     interface Sender {
         /**
-         * Answers, once. For any thread.
+         * Sends the response. Must be called once, from any thread.
          *
-         * @param content appends the answer to the buffer; called on the event loop
+         * @param content appends the response to the buffer; called on the event loop
          */
         void respond(Consumer<ByteBuf> content);
 
         /**
-         * Whether the connection is closed. The answer would be discarded then, and the sender may have repeated the
-         * message at another server. For any thread.
+         * Returns whether the connection is closed. If so, the response would be discarded, and the sender may have
+         * retried on another server. Thread-safe.
          */
         boolean isClosed();
 
-        /** Runs {@code work} later on the event loop, after other tasks. Bound how often you call it. */
+        /** Schedules {@code work} on the event loop, after pending tasks. Callers must bound the number of calls. */
         void later(Runnable work);
 
-        /** Runs {@code work} on a virtual thread, where it may wait. */
+        /** Runs {@code work} on a virtual thread, where it may block. */
         void offload(Runnable work);
     }
 }

@@ -11,14 +11,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The server side of a connection that carries messages. It stops reading while {@link #MAX_UNANSWERED} messages or
- * {@link #MAX_UNANSWERED_BYTES} wait for their answers, or while the client does not take its answers. Confined to its
- * event loop, except for the senders.
+ * The server side of a message connection. Applies backpressure by pausing reads while {@link #MAX_PENDING} messages or
+ * {@link #MAX_PENDING_BYTES} are awaiting responses, or while the client is not consuming its responses. Confined to
+ * its event loop, except for the senders.
  */
 final class MessageServerChannel extends MessageChannel {
     private static final Logger LOG = LoggerFactory.getLogger(MessageServerChannel.class);
     private static final int MAX_UNANSWERED = 1024;
-    /** Bounds the memory of handlers that wait, each of which keeps a copy of its message. */
+    /** Bounds the memory used by blocked handlers, each of which holds a copy of its message. */
     private static final int MAX_UNANSWERED_BYTES = 4 << 20;
 
     private final MessageHandler handler;
@@ -29,13 +29,17 @@ final class MessageServerChannel extends MessageChannel {
     private boolean draining;
     private boolean ended;
 
-    /** @param handlers runs the work that may wait */
+    /**
+     * Creates the channel.
+     *
+     * @param handlers runs blocking work
+     */
     MessageServerChannel(MessageHandler handler, Executor handlers) {
         this.handler = handler;
         this.handlers = handlers;
     }
 
-    /** Number of messages received so far. */
+    /** Returns the number of messages received so far. */
     long messages() {
         return messages;
     }
@@ -44,12 +48,12 @@ final class MessageServerChannel extends MessageChannel {
         return unanswered > 0;
     }
 
-    /** Starts to read, when the connection belongs to this handler alone. */
+    /** Starts reading, once this handler has exclusive use of the connection. */
     void start() {
         readIfPossible();
     }
 
-    /** Closes the connection as soon as all received messages are answered. */
+    /** Closes the connection once all received messages have been responded to. */
     void drain() {
         draining = true;
         endIfDrained();
@@ -58,15 +62,15 @@ final class MessageServerChannel extends MessageChannel {
     private void endIfDrained() {
         if (!draining || unanswered > 0 || ended || !(channel() instanceof DuplexChannel channel)) return;
         ended = true;
-        // The client gets all answers, then the end, and closes. The task that writes the answers was queued before
-        // this one.
+        // The client receives all responses, then EOF, and closes. The task that flushes the responses was queued
+        // before this one.
         channel.eventLoop().execute(() ->
                 channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> TlsLayer.endOutput(channel)));
     }
 
     @Override
     protected void received(int id, ByteBuf content) {
-        // Does not start work whose answer would be discarded.
+        // Do not start work whose response would be discarded.
         if (ended) return;
         messages++;
         unanswered++;
@@ -77,7 +81,7 @@ final class MessageServerChannel extends MessageChannel {
 
     @Override
     protected void closed() {
-        // Handlers that still work notice the end when they answer.
+        // Running handlers detect the close when they respond.
     }
 
     @Override
@@ -105,7 +109,7 @@ final class MessageServerChannel extends MessageChannel {
         endIfDrained();
     }
 
-    /** One message that waits for its answer. */
+    /** A message awaiting its response. */
     private final class Waiting implements MessageHandler.Sender {
         private final int id;
         private final int bytes;

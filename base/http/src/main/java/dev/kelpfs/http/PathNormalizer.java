@@ -5,14 +5,14 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Removes empty, {@code .} and {@code ..} segments from paths, and redirects clients to the clean path.
+ * Removes empty, {@code .} and {@code ..} segments from paths, and redirects clients to the normalized path.
  *
  * <p>Source: docs/protocol/volume-server.md, HTTP routes.
  */
 final class PathNormalizer {
     private PathNormalizer() {}
 
-    /** Whether the path is what {@link #clean} would make of it. */
+    /** Returns whether {@link #clean} would leave the path unchanged. */
     static boolean isClean(String path) {
         int length = path.length();
         for (int i = 0; i < length; i++) {
@@ -27,7 +27,7 @@ final class PathNormalizer {
         return true;
     }
 
-    /** The clean path: {@code ..} removes the segment before it; a slash at the end stays. */
+    /** Returns the normalized path. {@code ..} removes the preceding segment, and a trailing slash is preserved. */
     static String clean(String path) {
         Deque<String> kept = new ArrayDeque<>();
         for (String segment : path.split("/")) {
@@ -38,7 +38,10 @@ final class PathNormalizer {
         return path.endsWith("/") && joined.length() > 1 ? joined + "/" : joined;
     }
 
-    /** 307 to the clean path with the query kept; one line of HTML for GET, nothing for other methods. */
+    /**
+     * Returns a 307 redirect to the normalized path, preserving the query. The body is one line of HTML for GET and
+     * empty for other methods.
+     */
     static Response redirect(Request request) {
         String query = request.rawQuery().isEmpty() ? "" : "?" + request.rawQuery();
         String location = PercentCoding.encodePath(clean(request.path())) + query;

@@ -3,24 +3,26 @@ package dev.kelpfs.http;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Percent encoding of paths and query parts, UTF-8; bytes that are no UTF-8 become U+FFFD. */
+/** UTF-8 percent-encoding for paths and query components. Invalid UTF-8 decodes to U+FFFD. */
 public final class PercentCoding {
     private static final char[] HEX = "0123456789ABCDEF".toCharArray();
     private static final String PLAIN_IN_PATH = "-_.~$&+,/:;=@";
 
     private PercentCoding() {}
 
-    /** A path decoded once; {@code +} stays. Empty if a {@code %} is not followed by two hex digits. */
+    /** Decodes a path once, leaving {@code +} as is. Returns empty if a {@code %} is not followed by two hex digits. */
     public static Optional<String> decodePath(String raw) {
         return decode(raw, false);
     }
 
-    /** A name or value of a query or form decoded once; {@code +} is a space. Empty for a bad escape. */
+    /**
+     * Decodes a query or form name or value once, treating {@code +} as a space. Returns empty for an invalid escape.
+     */
     public static Optional<String> decodeQueryPart(String raw) {
         return decode(raw, true);
     }
 
-    /** Encodes a path so that {@link #decodePath} gives it back; {@code /} stays. */
+    /** Encodes a path so that it round-trips through {@link #decodePath}. Slashes are not escaped. */
     public static String encodePath(String path) {
         StringBuilder out = new StringBuilder(path.length() + 8);
         for (byte b : path.getBytes(StandardCharsets.UTF_8)) {
@@ -45,7 +47,7 @@ public final class PercentCoding {
                 bytes[length++] = (byte) (high << 4 | low);
                 i += 2;
             } else {
-                // A request line arrives as bytes, one char each, so bytes above 0x7f are taken as they are.
+                // The request line arrives as one char per byte, so bytes above 0x7f pass through unchanged.
                 bytes[length++] = plusIsBlank && c == '+' ? (byte) ' ' : (byte) c;
             }
         }

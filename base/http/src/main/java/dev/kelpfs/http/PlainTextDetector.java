@@ -6,7 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
- * Detects clients that speak plain text to a TLS port, by the first byte, and answers in plain text what is wrong.
+ * Uses the first byte to detect clients that send plaintext to a TLS port, and responds with a plaintext error.
  * Confined to its event loop.
  */
 final class PlainTextDetector extends ChannelInboundHandlerAdapter {

@@ -6,7 +6,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 
-/** Answers with all metrics of a registry in the text format of Prometheus. */
+/** Serves all metrics of a registry in the Prometheus text format. */
 public final class PrometheusHandler implements BlockingHandler {
     private static final int DEFAULT_BYTES = 16 << 10;
 

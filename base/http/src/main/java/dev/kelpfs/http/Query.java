@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The parameters of a query or of a url-encoded form, decoded. Parts with a bad escape or a {@code ;} are left out, as
- * SeaweedFS does for reading; {@link #fault} names the first of them for those who must refuse it.
+ * The decoded parameters of a query string or url-encoded form. Parts with an invalid escape or a {@code ;} are
+ * skipped, as SeaweedFS does on reads; {@link #fault} reports the first such part for callers that must reject it.
  *
  * <p>Source: docs/protocol/volume-server.md, Uploading a file.
  */
@@ -25,7 +25,7 @@ public final class Query {
         this.fault = fault;
     }
 
-    /** Reads what stands after the {@code ?} of a URI, or a body of type {@code application/x-www-form-urlencoded}. */
+    /** Parses the part of a URI after the {@code ?}, or an {@code application/x-www-form-urlencoded} body. */
     public static Query parse(String raw) {
         if (raw.isEmpty()) return EMPTY;
         Map<String, List<String>> values = new LinkedHashMap<>();
@@ -42,35 +42,35 @@ public final class Query {
         return new Query(values, fault);
     }
 
-    /** The first value under that name. */
+    /** Returns the first value of a parameter. */
     public Optional<String> first(String name) {
         List<String> found = values.get(name);
         return found == null ? Optional.empty() : Optional.of(found.get(0));
     }
 
-    /** All values under that name in their order; empty if there is none. */
+    /** Returns all values of a parameter in order, or an empty list if it is absent. */
     public List<String> all(String name) {
         return List.copyOf(values.getOrDefault(name, List.of()));
     }
 
-    /** All names, in the order of their first appearance. */
+    /** Returns all parameter names in order of first appearance. */
     public Set<String> names() {
         return Collections.unmodifiableSet(values.keySet());
     }
 
-    /** Names with their values, in the order of their first appearance. */
+    /** Returns a copy of the parameters in order of first appearance. */
     public Map<String, List<String>> asMap() {
         Map<String, List<String>> copy = new LinkedHashMap<>();
         values.forEach((name, list) -> copy.put(name, List.copyOf(list)));
         return copy;
     }
 
-    /** Names with their values, not copied. */
+    /** Returns the parameters without copying. */
     Map<String, List<String>> values() {
         return values;
     }
 
-    /** What is wrong with the text, if anything: a bad escape or a semicolon, quoted for a message. */
+    /** Returns a description of the first syntax error (an invalid escape or a semicolon), if any. */
     public Optional<String> fault() {
         return fault;
     }

@@ -10,10 +10,10 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollIoOps;
 
 /**
- * Keeps every open socket registered with epoll. Netty 4.2.18 removes a socket from epoll when it waits for no event
- * (we do not read, and the client has closed its side), but later modifies it as if it were registered. That fails and
- * closes the connection in the middle of a request. Always asking for error events, which epoll reports anyway, avoids
- * that.
+ * Keeps every open socket registered with epoll. Netty 4.2.18 removes a socket from epoll when its interest set is
+ * empty (reads are paused and the client has half-closed), but later modifies it as if it were still registered. That
+ * fails and closes the connection mid-request. The workaround is to always subscribe to error events, which epoll
+ * reports anyway.
  */
 final class RegisteredEpollChannel implements IoHandler {
     private final IoHandler epoll;

@@ -11,11 +11,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The head of a request, and its body as a stream for handlers on a virtual thread. Immutable but for the body and for
- * lazily parsed parts; one thread at a time.
+ * A request head, plus a body stream for handlers on virtual threads. Immutable except for the body and lazily parsed
+ * parts. Not thread-safe.
  */
 public final class Request {
-    /** What {@link #contentLength} gives for a chunked body. */
+    /** Returned by {@link #contentLength} for a chunked body. */
     public static final long UNKNOWN_LENGTH = -1;
 
     private static final InetSocketAddress THIS_MACHINE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -23,7 +23,7 @@ public final class Request {
     private final HttpRequest head;
     private final RequestTarget target;
     private final long contentLength;
-    /** Null for a request from this process. */
+    /** Null for an in-process request. */
     private final @Nullable Channel channel;
     private BodyReader body = BodyReader.empty();
     private @Nullable Query query;
@@ -39,32 +39,32 @@ public final class Request {
         return head.method();
     }
 
-    /** Whether this is GET or HEAD. */
+    /** Returns whether the method is GET or HEAD. */
     public boolean isRead() {
         return HttpMethod.GET.equals(head.method()) || HttpMethod.HEAD.equals(head.method());
     }
 
-    /** The path as it came, without query; the host of an absolute form is cut off. */
+    /** Returns the undecoded path, without the query or the host of an absolute-form target. */
     public String rawPath() {
         return target.rawPath();
     }
 
-    /** The path decoded once; starts with {@code /}, or is {@code *}. */
+    /** Returns the path, decoded once. It starts with {@code /} or is {@code *}. */
     public String path() {
         return target.path();
     }
 
-    /** What came after the first {@code ?}, undecoded; empty if there was none. */
+    /** Returns the undecoded text after the first {@code ?}, or the empty string if there is none. */
     public String rawQuery() {
         return target.rawQuery();
     }
 
-    /** Path and query as they came. */
+    /** Returns the undecoded path and query. */
     public String rawTarget() {
         return target.rawQuery().isEmpty() ? target.rawPath() : target.rawPath() + "?" + target.rawQuery();
     }
 
-    /** The parameters of the query. */
+    /** Returns the query parameters. */
     public Query query() {
         Query known = query;
         if (known == null) {
@@ -74,45 +74,52 @@ public final class Request {
         return known;
     }
 
-    /** The first value of a parameter of the query, decoded. */
+    /** Returns the first decoded value of a query parameter. */
     public Optional<String> parameter(String name) {
         return target.rawQuery().isEmpty() ? Optional.empty() : query().first(name);
     }
 
-    /** The headers; names without case, one char of a value is one byte. */
+    /** Returns the headers. Names are case-insensitive, and each char of a value is one byte. */
     public HttpHeaders headers() {
         return head.headers();
     }
 
-    /** The first header of that name. */
+    /** Returns the first value of a header. */
     public Optional<String> header(CharSequence name) {
         return Optional.ofNullable(head.headers().get(name));
     }
 
-    /** Announced length of the body in bytes, 0 without one, {@link #UNKNOWN_LENGTH} for a chunked one. */
+    /**
+     * Returns the declared body length in bytes: 0 if there is no body, or {@link #UNKNOWN_LENGTH} if it is chunked.
+     */
     public long contentLength() {
         return contentLength;
     }
 
-    /** The peer of the connection; a loopback address for a request from this process or over a Unix socket. */
+    /** Returns the peer's address, or a loopback address for in-process and Unix socket requests. */
     public InetSocketAddress remoteAddress() {
         return channel != null && channel.remoteAddress() instanceof InetSocketAddress peer ? peer : THIS_MACHINE;
     }
 
-    /** The address that the client reached; as above a loopback address if it used none. */
+    /**
+     * Returns the address that the client connected to, or a loopback address for in-process and Unix socket requests.
+     */
     public InetSocketAddress localAddress() {
         return channel != null && channel.localAddress() instanceof InetSocketAddress here ? here : THIS_MACHINE;
     }
 
     /**
-     * Whether the connection is broken, so that the client cannot get an answer; for work that waits. For any thread. A
-     * client that has only ended its side of the connection still waits.
+     * Returns whether the connection is gone, so that the client can no longer receive a response; intended for
+     * blocking work to poll. A client that has only half-closed the connection is still waiting. Thread-safe.
      */
     public boolean isAbandoned() {
         return channel != null && !channel.isActive();
     }
 
-    /** The body as a stream, for a {@link BlockingHandler}, and after {@link Exchange#collect}; empty for other handlers. */
+    /**
+     * Returns the body stream, for a {@link BlockingHandler} or after {@link Exchange#collect}. It is empty for other
+     * handlers.
+     */
     public BodyReader body() {
         return body;
     }

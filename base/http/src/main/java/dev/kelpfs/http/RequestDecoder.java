@@ -10,14 +10,14 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.List;
 
 /**
- * Turns bytes into requests and pieces of bodies, but only while the connection wants the next one. What comes too early
- * (pipelined requests, a body whose window is full) stays undecoded and stops the reading from the socket, so a
- * connection never holds more than one decoded request and one receive buffer of undecoded bytes.
+ * Decodes requests and body pieces, but only while the connection is ready for the next one. Data that arrives early
+ * (pipelined requests, or a body whose window is full) stays undecoded and pauses socket reads, so a connection never
+ * holds more than one decoded request and one receive buffer of undecoded bytes.
  *
- * <p>Confined to the event loop of its channel.
+ * <p>Confined to the channel's event loop.
  */
 final class RequestDecoder extends HttpRequestDecoder {
-    /** Largest piece of a body that is handed on as one; pieces are slices of the receive buffer. */
+    /** Maximum size of a body piece. Pieces are slices of the receive buffer. */
     private static final int MAX_PIECE_BYTES = 64 << 10;
 
     private final Connection connection;
@@ -59,7 +59,7 @@ final class RequestDecoder extends HttpRequestDecoder {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
-        // Replaces the inherited method, which reads on whenever nothing was decoded, even if decoding is paused.
+        // Overrides the inherited method, which keeps reading whenever nothing was decoded, even if decoding is paused.
         discardSomeReadBytes();
         ctx.fireChannelReadComplete();
     }
@@ -70,29 +70,29 @@ final class RequestDecoder extends HttpRequestDecoder {
         ctx.fireUserEventTriggered(event);
     }
 
-    /** Continues after a pause: decodes the waiting bytes, then reads from the socket again. */
+    /** Resumes after a pause: decodes the buffered bytes, then reads from the socket again. */
     void resume() throws Exception {
         if (decoding || context.isRemoved()) return;
         if (holdsBytes()) decode(Unpooled.EMPTY_BUFFER);
         if (!(holdsBytes() && connection.isDecodingPaused())) context.channel().config().setAutoRead(true);
     }
 
-    /** Whether undecoded bytes wait. */
+    /** Returns whether any undecoded bytes are buffered. */
     boolean holdsBytes() {
         return actualReadableBytes() > 0;
     }
 
-    /** Whether the decoder is on the call stack, so that {@link #resume} would be a recursive call. */
+    /** Returns whether the decoder is on the call stack, in which case {@link #resume} would be reentrant. */
     boolean isDecoding() {
         return decoding;
     }
 
-    /** Whether a part of a head has come, but not all of it. */
+    /** Returns whether a request head has been partially received. */
     boolean isHeadStarted() {
         return headStarted;
     }
 
-    /** Bytes that ever came in. */
+    /** Returns the total number of bytes received. */
     long bytesIn() {
         return bytesIn;
     }
@@ -101,7 +101,7 @@ final class RequestDecoder extends HttpRequestDecoder {
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) throws Exception {
         if (connection.isDecodingPaused()) return;
         boolean awaitsHead = connection.isIdle();
-        // Line ends between requests are allowed; they do not start a request.
+        // Blank lines between requests are allowed and do not start a request.
         if (awaitsHead && !headStarted) headStarted = in.getByte(in.readerIndex()) > ' ';
         super.decode(ctx, in, out);
         if (awaitsHead && !out.isEmpty()) headStarted = false;
@@ -109,7 +109,7 @@ final class RequestDecoder extends HttpRequestDecoder {
 
     @Override
     protected void decodeLast(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
-        // The client has left, so the remaining requests are dropped.
+        // The client has disconnected, so drop the remaining requests.
         in.skipBytes(in.readableBytes());
     }
 

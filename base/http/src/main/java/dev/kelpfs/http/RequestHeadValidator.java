@@ -10,15 +10,15 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import java.util.Iterator;
 
-/** Checks the head of a request beyond its syntax (RFC 9112, sections 2.3, 3.2 and 6). */
+/** Validates the semantics of a request head (RFC 9112, sections 2.3, 3.2 and 6). */
 final class RequestHeadValidator {
     private RequestHeadValidator() {}
 
     /**
-     * Length of the body, 0 for none, {@link Request#UNKNOWN_LENGTH} for chunks.
+     * Returns the body length: 0 if there is no body, or {@link Request#UNKNOWN_LENGTH} if it is chunked.
      *
-     * @throws HttpException if the request cannot be served; the connection must be closed then, as the start of the
-     *     next request is unknown
+     * @throws HttpException if the request cannot be served; the connection must then be closed, because the start of
+     *     the next request is unknown
      */
     static long bodyLength(HttpRequest head, int maxHeaders) {
         HttpHeaders headers = head.headers();
@@ -49,7 +49,7 @@ final class RequestHeadValidator {
         return HttpUtil.getContentLength(head, 0L);
     }
 
-    /** The answer to a head that could not even be decoded. */
+    /** Returns the error for a request head that could not be decoded. */
     static HttpException undecodable(Throwable cause) {
         return switch (cause) {
             case TooLongHttpLineException line -> new HttpException(414, "the request line is too long");
@@ -59,8 +59,8 @@ final class RequestHeadValidator {
     }
 
     /**
-     * Whether the client waits for {@code 100 Continue} before it sends the body. Other expectations are ignored, as RFC
-     * 9110 allows (section 10.1.1).
+     * Returns whether the client waits for {@code 100 Continue} before sending the body. Other expectations are
+     * ignored, as RFC 9110 allows (section 10.1.1).
      */
     static boolean expectsContinue(HttpRequest head) {
         CharSequence expected = head.headers().get(HttpHeaderNames.EXPECT);

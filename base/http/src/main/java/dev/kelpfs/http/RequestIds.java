@@ -8,18 +8,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
 /**
- * Ids of requests: the clock in nanoseconds in upper-case hex, then 8 random hex digits. Safe for all threads, without a
- * lock.
+ * Generates request ids: the time in nanoseconds as upper-case hex, followed by 8 random hex digits. Thread-safe and
+ * lock-free.
  *
  * <p>Source: docs/protocol/volume-server.md, Common headers.
  */
 public final class RequestIds {
-    /** The header that carries them. */
+    /** The header that carries the request id. */
     public static final AsciiString HEADER = AsciiString.cached("X-Amz-Request-Id");
 
     private static final byte[] HEX = "0123456789ABCDEF".getBytes(StandardCharsets.US_ASCII);
     private static final int RANDOM_DIGITS = 8;
-    /** Step and mixers of SplitMix64: one atomic addition gives every caller its own number. */
+    /** SplitMix64 increment and mixing constants. A single atomic add gives each caller a distinct number. */
     private static final long STEP = 0x9e3779b97f4a7c15L;
     private static final long FIRST_MIXER = 0xbf58476d1ce4e5b9L;
     private static final long SECOND_MIXER = 0x94d049bb133111ebL;
@@ -27,13 +27,17 @@ public final class RequestIds {
     private final InstantSource clock;
     private final AtomicLong state;
 
-    /** @param random asked once, for the start of the sequence */
+    /**
+     * Creates a generator.
+     *
+     * @param random used once, to seed the sequence
+     */
     public RequestIds(InstantSource clock, RandomGenerator random) {
         this.clock = clock;
         this.state = new AtomicLong(random.nextLong());
     }
 
-    /** A fresh id. */
+    /** Returns a new id. */
     public AsciiString next() {
         long nanos = EpochNanos.now(clock);
         int clockDigits = Math.max(1, (Long.SIZE - Long.numberOfLeadingZeros(nanos) + 3) / 4);

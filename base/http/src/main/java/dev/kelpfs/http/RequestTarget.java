@@ -1,13 +1,13 @@
 package dev.kelpfs.http;
 
-/** Path and query of a request line. */
+/** The path and query of a request line. */
 record RequestTarget(String rawPath, String path, String rawQuery) {
     private static final String SCHEME_END = "://";
 
     /**
-     * Takes the target apart: {@code /path?query}, {@code *}, or the absolute form, whose host is dropped.
+     * Parses a request target: {@code /path?query}, {@code *}, or the absolute form, whose host is dropped.
      *
-     * @throws HttpException 400 for anything else, for control characters, and for bad escapes in the path
+     * @throws HttpException 400 for any other form, a control character, or an invalid escape in the path
      */
     static RequestTarget parse(String uri) {
         for (int i = 0; i < uri.length(); i++) {

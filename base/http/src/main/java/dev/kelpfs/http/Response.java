@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * One answer: status, headers and a body that is empty, bytes, or written as a stream. Used for one exchange, by one
- * thread at a time. The server itself writes {@code Content-Length}, {@code Transfer-Encoding}, {@code Connection} and
- * {@code Date}, and omits the body for HEAD, 204 and 304.
+ * An HTTP response: status, headers, and a body that is empty, in memory or streamed. Used for a single exchange. Not
+ * thread-safe. The server sets {@code Content-Length}, {@code Transfer-Encoding}, {@code Connection} and {@code Date},
+ * and omits the body for HEAD, 204 and 304.
  *
- * <p>In header values one char is one byte (ISO-8859-1); control characters become spaces, so that nobody can inject a
- * header, and chars above 0xFF become {@code ?}.
+ * <p>Header values are ISO-8859-1, one byte per char. Control characters are replaced with spaces to prevent header
+ * injection, and chars above 0xFF become {@code ?}.
  */
 public final class Response {
-    /** Value of {@code Content-Type} for JSON. */
+    /** The {@code Content-Type} for JSON. */
     public static final AsciiString JSON_TYPE = AsciiString.cached("application/json");
-    /** Value of {@code Content-Type} for text. */
+    /** The {@code Content-Type} for plain text. */
     public static final AsciiString TEXT_TYPE = AsciiString.cached("text/plain; charset=utf-8");
 
     static final long NOT_GIVEN = -1;
@@ -40,7 +40,7 @@ public final class Response {
         this.status = status;
     }
 
-    /** An answer without headers and body. */
+    /** Creates a response with no headers or body. */
     public static Response of(int status) {
         if (status < FIRST_STATUS || status > LAST_STATUS) {
             throw new IllegalArgumentException("response status must be between 200 and 999, got " + status);
@@ -48,22 +48,22 @@ public final class Response {
         return new Response(status);
     }
 
-    /** JSON text with its type and {@code nosniff}. */
+    /** Creates a JSON response with {@code nosniff}. */
     public static Response json(int status, String json) {
         return of(status).header(CONTENT_TYPE, JSON_TYPE).header(CONTENT_TYPE_OPTIONS, NOSNIFF).body(json);
     }
 
-    /** Plain text in UTF-8. */
+    /** Creates a UTF-8 plain-text response. */
     public static Response text(int status, String text) {
         return of(status).header(CONTENT_TYPE, TEXT_TYPE).body(text);
     }
 
-    /** A message for people in plain text, with {@code nosniff} and a line end. */
+    /** Creates a plain-text error response with {@code nosniff} and a trailing newline. */
     public static Response error(int status, String message) {
         return text(status, message + "\n").header(CONTENT_TYPE_OPTIONS, NOSNIFF);
     }
 
-    /** Whether a header may have this name; {@link #header} refuses others. */
+    /** Returns whether the name is a valid header name; {@link #header} rejects invalid ones. */
     public static boolean isHeaderName(CharSequence name) {
         return HeaderFields.isName(name);
     }
@@ -73,9 +73,9 @@ public final class Response {
     }
 
     /**
-     * Sets a header, in place of any of that name.
+     * Sets a header, replacing any existing values.
      *
-     * @throws IllegalArgumentException if the name is not a token, or names a header that the server writes itself
+     * @throws IllegalArgumentException if the name is not a token, or the header is one that the server sets
      */
     public Response header(CharSequence name, CharSequence value) {
         refuseReserved(name);
@@ -83,7 +83,7 @@ public final class Response {
         return this;
     }
 
-    /** Adds a header beside those of that name; throws as {@link #header(CharSequence, CharSequence)} does. */
+    /** Adds a header, keeping any existing values. Throws like {@link #header(CharSequence, CharSequence)}. */
     public Response addHeader(CharSequence name, CharSequence value) {
         refuseReserved(name);
         headers.add(name, value);
@@ -95,40 +95,43 @@ public final class Response {
         return this;
     }
 
-    /** The first value set under that name. */
+    /** Returns the first value of a header. */
     public Optional<CharSequence> header(CharSequence name) {
         int index = headers.indexOf(name);
         return index < 0 ? Optional.empty() : Optional.of(headers.value(index));
     }
 
-    /** Sends the readable bytes; the reply owns the buffer from now on. */
+    /** Sets the body to the buffer's readable bytes and takes ownership of the buffer. */
     public Response body(ByteBuf bytes) {
         return replaceBody(new ResponseBody.Bytes(bytes));
     }
 
-    /** Sends these bytes; the array must not change any more. */
+    /** Sets the body. The array must not be modified afterwards. */
     public Response body(byte[] bytes) {
         return body(Unpooled.wrappedBuffer(bytes));
     }
 
-    /** Sends the text in UTF-8. */
+    /** Sets the body to the text, encoded as UTF-8. */
     public Response body(String text) {
         return body(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Sends exactly {@code lengthBytes} bytes that {@code writer} produces; fewer or more cut the connection. */
+    /**
+     * Streams the body from {@code writer}, which must produce exactly {@code lengthBytes} bytes; otherwise the
+     * connection is aborted.
+     */
     public Response stream(long lengthBytes, BodyWriter writer) {
         if (lengthBytes < 0) throw new IllegalArgumentException("body length must not be negative, got " + lengthBytes);
         return replaceBody(new ResponseBody.Stream(lengthBytes, writer));
     }
 
-    /** Sends what {@code writer} produces, in chunks. */
+    /** Streams the body from {@code writer} using chunked encoding. */
     public Response stream(BodyWriter writer) {
         return replaceBody(new ResponseBody.Stream(ResponseBody.Stream.UNKNOWN, writer));
     }
 
     /**
-     * Sets the {@code Content-Length} that GET would send, so that HEAD can be answered without making the body.
+     * Sets the {@code Content-Length} that GET would send, so that a HEAD response does not need to build the body.
      * Ignored for other methods.
      */
     public Response headLength(long lengthBytes) {
@@ -137,7 +140,10 @@ public final class Response {
         return this;
     }
 
-    /** The {@code Content-Length} of the answer, for HEAD that of GET; empty if the body is a stream of unknown length. */
+    /**
+     * Returns the {@code Content-Length} (for HEAD, that of the corresponding GET), or empty for a stream of unknown
+     * length.
+     */
     public OptionalLong contentLength() {
         return switch (body) {
             case ResponseBody.Empty() -> OptionalLong.of(Math.max(0, headLength));
@@ -147,14 +153,14 @@ public final class Response {
         };
     }
 
-    /** Closes the connection after this answer. */
+    /** Closes the connection after this response. */
     public Response closeConnection() {
         closing = true;
         return this;
     }
 
     /**
-     * Takes out a body that is in memory; the caller must release it.
+     * Removes and returns an in-memory body. The caller must release it.
      *
      * @throws IllegalStateException if the body is a stream
      */
@@ -166,7 +172,7 @@ public final class Response {
         };
     }
 
-    /** Frees the body of a reply that is not going to be sent. */
+    /** Releases the body of a response that will not be sent. */
     public void release() {
         replaceBody(ResponseBody.Empty.INSTANCE);
     }
@@ -179,7 +185,7 @@ public final class Response {
         return body;
     }
 
-    /** Takes the body out of this reply; the caller must release it. */
+    /** Removes and returns the body. The caller must release it. */
     ResponseBody takeBody() {
         ResponseBody taken = body;
         body = ResponseBody.Empty.INSTANCE;

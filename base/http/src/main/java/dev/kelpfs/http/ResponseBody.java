@@ -2,17 +2,21 @@ package dev.kelpfs.http;
 
 import io.netty.buffer.ByteBuf;
 
-/** The body of an answer. */
+/** The body of a response. */
 sealed interface ResponseBody {
-    /** No bytes. */
+    /** An empty body. */
     record Empty() implements ResponseBody {
         static final Empty INSTANCE = new Empty();
     }
 
-    /** A body in memory; the owner must release it. */
+    /** An in-memory body, which its owner must release. */
     record Bytes(ByteBuf bytes) implements ResponseBody {}
 
-    /** @param length exact number of bytes, or {@link #UNKNOWN} */
+    /**
+     * A streamed body.
+     *
+     * @param length the exact number of bytes, or {@link #UNKNOWN}
+     */
     record Stream(long length, BodyWriter writer) implements ResponseBody {
         static final long UNKNOWN = -1;
     }

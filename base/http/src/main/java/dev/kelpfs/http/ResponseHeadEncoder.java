@@ -7,11 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Writes heads of answers: {@code begin}, then fields, then {@code end}; {@link #length} and {@link #copyTo} take the
- * result. One per event loop and confined to it; it collects the bytes in an array because that is fastest.
+ * Encodes response heads. Call {@code begin}, add the fields, call {@code end}, then read the result with
+ * {@link #length} and {@link #copyTo}. Each event loop has one instance, confined to it. Bytes are assembled in a plain
+ * array for speed.
  */
 final class ResponseHeadEncoder {
-    /** Interim answer to {@code Expect: 100-continue}. */
+    /** The interim response to {@code Expect: 100-continue}. */
     static final byte[] CONTINUE = ascii("HTTP/1.1 100 Continue\r\n\r\n");
 
     private static final byte[] LENGTH_ZERO = ascii("Content-Length: 0\r\n");
@@ -33,7 +34,7 @@ final class ResponseHeadEncoder {
         raw(status < STATUS_LINES ? STATUS_LINE[status] : statusLine(status));
     }
 
-    /** Copies a complete line or several. */
+    /** Appends one or more complete lines. */
     void raw(byte[] lines) {
         reserve(lines.length);
         System.arraycopy(lines, 0, bytes, length, lines.length);
@@ -112,7 +113,7 @@ final class ResponseHeadEncoder {
         length += count;
     }
 
-    /** Replaces control characters, CR and LF among them, by spaces, so that no value can end its line. */
+    /** Replaces control characters, including CR and LF, with spaces so that a value cannot terminate its line. */
     private void replaceControlCharacters(int start) {
         for (int i = start; i < length; i++) {
             byte b = bytes[i];

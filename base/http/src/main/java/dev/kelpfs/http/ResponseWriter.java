@@ -10,16 +10,16 @@ import io.netty.util.ReferenceCounted;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Writes the answers of one connection. Confined to its event loop. */
+/** Writes the responses of one connection. Confined to its event loop. */
 final class ResponseWriter {
-    /** Bodies up to this size are copied into one buffer with their head; that is cheaper than a gathering write. */
+    /** Bodies up to this size are copied into the same buffer as the head, which is cheaper than a gathering write. */
     private static final int COPIED_BODY_BYTES = 8 << 10;
-    /** Status of the answer after which the connection speaks another protocol. */
+    /** Status 101, Switching Protocols. */
     static final int SWITCHING = 101;
 
     private static final int NO_CONTENT = 204;
     private static final int NOT_MODIFIED = 304;
-    /** In place of a length. */
+    /** Sentinel values for the body length. */
     private static final long NO_LENGTH = -1;
     private static final long CHUNKS = -2;
     private static final byte[] LAST_CHUNK = "0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -30,7 +30,7 @@ final class ResponseWriter {
         this.connection = connection;
     }
 
-    /** Writes an answer, or starts the stream that will. */
+    /** Writes a response, or starts streaming it. */
     void write(HttpExchange exchange, Response response) {
         if (response.responseBody() instanceof ResponseBody.Stream body && sendsBody(exchange, response)) {
             try {
@@ -63,12 +63,12 @@ final class ResponseWriter {
         connection.responded(exchange, response.status(), keepAlive);
     }
 
-    /** Whether the body of this answer is sent. */
+    /** Returns whether this response's body is sent. */
     static boolean sendsBody(HttpExchange exchange, Response response) {
         return !exchange.isHead() && allowsBody(response.status());
     }
 
-    /** Writes the head of a streamed answer, when the first byte of its body is ready. */
+    /** Writes the head of a streamed response once the first body byte is ready. */
     void beginStream(StreamedResponse stream) {
         HttpExchange exchange = stream.exchange();
         if (!connection.isCurrent(exchange)) {
@@ -80,16 +80,16 @@ final class ResponseWriter {
         connection.serverContext().options().observer().responding(exchange.request(), response);
         boolean known = stream.body().length() >= 0;
         boolean chunked = !known && !isOld(exchange);
-        // For a client of HTTP/1.0, which knows no chunks, the end of the connection marks the end of the body.
+        // HTTP/1.0 has no chunked encoding, so closing the connection marks the end of the body.
         boolean keepAlive = (known || chunked) && connection.mayKeepAlive(exchange, response);
         stream.sentHead(chunked, keepAlive);
         writeHead(exchange, response, keepAlive, known ? stream.body().length() : chunked ? CHUNKS : NO_LENGTH);
     }
 
     /**
-     * Writes a piece of a stream, a buffer or a region of a file, and releases it.
+     * Writes one piece of a stream (a buffer or a file region) and releases it.
      *
-     * @param weight bytes of the window to free when the piece is sent
+     * @param weight window bytes to release once the piece is sent
      */
     void piece(StreamedResponse stream, ReferenceCounted piece, long bytes, int weight) {
         if (!connection.isCurrent(stream.exchange())) {
@@ -105,7 +105,7 @@ final class ResponseWriter {
         context.writeAndFlush(piece).addListener(sent -> stream.acknowledge(weight, sent.isSuccess()));
     }
 
-    /** Ends a streamed answer after its last piece. */
+    /** Completes a streamed response after its last piece. */
     void endStream(StreamedResponse stream) {
         HttpExchange exchange = stream.exchange();
         if (!connection.isCurrent(exchange)) {
@@ -120,7 +120,7 @@ final class ResponseWriter {
         connection.responded(exchange, stream.response().status(), stream.isKeepAlive());
     }
 
-    /** Refuses a request whose head is unusable; the connection must be closed afterwards. */
+    /** Rejects a request with an invalid head. The connection must be closed afterwards. */
     void refuse(HttpException reason) {
         byte[] text = (reason.reason() + "\n").getBytes(StandardCharsets.UTF_8);
         Response response = Response.error(reason.status(), "");
@@ -137,19 +137,19 @@ final class ResponseWriter {
         connection.context().write(out.writeBytes(text));
     }
 
-    /** Writes {@code 100 Continue} for a client that waits before it sends its body. */
+    /** Writes {@code 100 Continue} to a client that is waiting to send its body. */
     void writeContinue() {
         connection.context().writeAndFlush(Unpooled.wrappedBuffer(ResponseHeadEncoder.CONTINUE));
     }
 
-    /** Tells the client that from now on the connection speaks another protocol. */
+    /** Writes the response that upgrades the connection to another protocol. */
     void writeSwitch(CharSequence protocol) {
         ChannelHandlerContext context = connection.context();
         context.writeAndFlush(ByteBufUtil.writeAscii(context.alloc(),
                 "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: " + protocol + "\r\n\r\n"));
     }
 
-    /** A number that changes whenever the client takes bytes; 0 if no output waits. */
+    /** Returns a value that changes whenever the client consumes output, or 0 if none is pending. */
     static long outputMark(Channel channel) {
         var waiting = channel.unsafe().outboundBuffer();
         if (waiting == null || waiting.totalPendingWriteBytes() == 0) return 0;

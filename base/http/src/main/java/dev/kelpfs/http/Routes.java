@@ -8,9 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the handler of a request by decoded path and method: exact paths first, then the longest prefix, then the
- * fallback. A route for the path that lacks the method is skipped. Without a handler the answer is 405 if some route
- * had the path, else 404. GET routes answer HEAD too. Immutable; safe for all threads.
+ * Routes requests by decoded path and method: exact paths first, then the longest prefix, then the fallback. A matching
+ * route without a handler for the method is skipped. If no handler is found, the response is 405 if any route matched
+ * the path, and 404 otherwise. GET routes also serve HEAD. Immutable and thread-safe.
  */
 public final class Routes implements EventLoopHandler {
     private final Map<String, Route> exact;
@@ -44,14 +44,18 @@ public final class Routes implements EventLoopHandler {
         return names.getOrDefault(path, path);
     }
 
-    /** Stands between a route and its handlers. */
+    /** Intercepts the handlers of a route. */
     @FunctionalInterface
     public interface Guard {
-        /** @param route its path; all paths that begin alike end with a star, and all that have no other route are a star */
+        /**
+         * Wraps a handler.
+         *
+         * @param route the route's path; prefix routes end with a star, and the fallback route is a single star
+         */
         EventLoopHandler before(String route, EventLoopHandler handler);
     }
 
-    /** The same routes behind a guard, which is asked now, for each handler. */
+    /** Returns a copy with every handler wrapped by the guard, which is applied immediately. */
     public Routes guarded(Guard guard) {
         return new Routes(this, guard);
     }
@@ -60,14 +64,14 @@ public final class Routes implements EventLoopHandler {
         return new Builder();
     }
 
-    /** Answers a request by these routes alone. */
+    /** Handles a request using only these routes. */
     @Override
     public void handle(Exchange exchange) throws Exception {
         find(exchange.request()).handle(exchange);
     }
 
     /**
-     * The handler of a request.
+     * Returns the handler for a request.
      *
      * @throws HttpException 404 or 405 if there is none
      */
@@ -99,7 +103,7 @@ public final class Routes implements EventLoopHandler {
 
     private record Prefix(String start, Route route) {}
 
-    /** Handlers of one path by method. Filled by the builder, then only read. */
+    /** The handlers for one path, by method. Populated by the builder and read-only afterwards. */
     private static final class Route {
         private final Map<HttpMethod, EventLoopHandler> byMethod = new HashMap<>(4);
         private @Nullable EventLoopHandler any;
@@ -129,7 +133,7 @@ public final class Routes implements EventLoopHandler {
         }
     }
 
-    /** Collects routes; a second handler for the same path and method is refused. */
+    /** Builds a route table. Registering a second handler for the same path and method is an error. */
     public static final class Builder {
         private final Map<String, Route> exact = new HashMap<>();
         private final Map<String, Route> prefixes = new HashMap<>();
@@ -139,54 +143,54 @@ public final class Routes implements EventLoopHandler {
 
         private Builder() {}
 
-        /** GET and HEAD of exactly this decoded path. */
+        /** Routes GET and HEAD for an exact decoded path. */
         public Builder get(String path, EventLoopHandler handler) {
             return on(HttpMethod.GET, path, handler);
         }
 
-        /** One method of exactly this decoded path. */
+        /** Routes one method for an exact decoded path. */
         public Builder on(HttpMethod method, String path, EventLoopHandler handler) {
             route(exact, path).put(method, handler);
             return this;
         }
 
-        /** Every method of this path that has no handler of its own. */
+        /** Routes every method that has no specific handler on this path. */
         public Builder any(String path, EventLoopHandler handler) {
             route(exact, path).putAny(handler);
             return this;
         }
 
-        /** One method of all paths that begin like this. */
+        /** Routes one method for all paths with this prefix. */
         public Builder onPrefix(HttpMethod method, String prefix, EventLoopHandler handler) {
             route(prefixes, prefix).put(method, handler);
             return this;
         }
 
-        /** Every method of all paths that begin like this. */
+        /** Routes every method for all paths with this prefix. */
         public Builder anyPrefix(String prefix, EventLoopHandler handler) {
             route(prefixes, prefix).putAny(handler);
             return this;
         }
 
-        /** One method of all paths without a handler. */
+        /** Routes one method for all otherwise unmatched paths. */
         public Builder fallback(HttpMethod method, EventLoopHandler handler) {
             fallback.put(method, handler);
             return this;
         }
 
-        /** All requests without a handler. */
+        /** Routes all otherwise unmatched requests. */
         public Builder fallback(EventLoopHandler handler) {
             fallback.putAny(handler);
             return this;
         }
 
-        /** Names a path, or the beginning of several, that an operator has chosen, for {@link Guard}. */
+        /** Sets the name under which an operator-configured path or prefix is passed to the {@link Guard}. */
         public Builder named(String path, String name) {
             names.put(path, name);
             return this;
         }
 
-        /** Redirects (307) paths with {@code //}, {@code .} or {@code ..} segments to the clean path. */
+        /** Redirects (307) paths with {@code //}, {@code .} or {@code ..} segments to the normalized path. */
         public Builder cleanPaths() {
             cleanPaths = true;
             return this;

@@ -20,8 +20,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * What all connections of one server share: its options, the count of connections, the {@code Date} header, and the
- * regular check of the timeouts of all connections. Safe for all threads.
+ * State shared by all connections of one server: its options, the connection count, the {@code Date} header, and the
+ * periodic timeout check. Thread-safe.
  */
 final class ServerContext {
     private static final long MAX_CHECK_INTERVAL_MILLIS = 500;
@@ -31,20 +31,19 @@ final class ServerContext {
     private final HttpRuntime runtime;
     private final HttpServerOptions options;
     private final Routes routes;
-    /** One entry per event loop; filled at construction, then only read. */
+    /** One entry per event loop. Populated at startup and read-only afterwards. */
     private final Map<EventExecutor, EventLoopState> loops = new HashMap<>();
     private final List<ScheduledFuture<?>> checks = new ArrayList<>();
 
     private final ConnectionPlaces places;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition connectionGone = lock.newCondition();
-    /** Guarded by lock. */
     @GuardedBy("lock")
     private int connections;
 
     private volatile boolean draining;
     private volatile byte[] date;
-    /** Written by the first event loop only. */
+    /** Written only by the first event loop. */
     private long dateSecond;
 
     ServerContext(HttpRuntime runtime, HttpServerOptions options, Routes routes) {
@@ -57,7 +56,7 @@ final class ServerContext {
         date = dateLine(now);
     }
 
-    /** Starts the regular check of all connections. */
+    /** Starts the periodic timeout check. */
     void start() {
         long every = checkIntervalMillis(options.timeouts());
         boolean first = true;
@@ -89,12 +88,12 @@ final class ServerContext {
         return state;
     }
 
-    /** The line of the {@code Date} header. */
+    /** Returns the encoded {@code Date} header line. */
     byte[] date() {
         return date;
     }
 
-    /** Monotonic time in nanoseconds, or 0 without an observer. */
+    /** Returns the monotonic time in nanoseconds, or 0 if there is no observer. */
     long nowForObserver() {
         return options.observer() == ExchangeObserver.NONE ? 0 : runtime.ticker().nanos();
     }
@@ -103,7 +102,11 @@ final class ServerContext {
         return draining;
     }
 
-    /** Counts a new connection. @return false if there are too many, from its address or from all */
+    /**
+     * Registers a new connection.
+     *
+     * @return false if the per-address or total connection limit has been reached
+     */
     boolean addConnection(Channel channel) {
         InetAddress from = channel.remoteAddress() instanceof InetSocketAddress peer ? peer.getAddress() : InetAddress.getLoopbackAddress();
         if (!places.take(from)) return false;
@@ -127,7 +130,7 @@ final class ServerContext {
         }
     }
 
-    /** Lets connections finish their exchange; closes those that remain after this time. */
+    /** Lets connections finish their current exchange, and closes any that remain after the timeout. */
     void drain(Duration atMost) {
         draining = true;
         loops.forEach((loop, state) -> loop.execute(() -> state.connections().forEach(Connection::drain)));

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Streams the body of one answer. The writer runs on a virtual thread and the event loop sends its bytes; the writer
- * waits while more than a window of them is in flight.
+ * Streams the body of one response. The writer runs on a virtual thread while the event loop sends its bytes, and
+ * blocks when more than one window is in flight.
  */
 final class StreamedResponse implements BodySink, Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(StreamedResponse.class);
@@ -28,17 +28,16 @@ final class StreamedResponse implements BodySink, Runnable {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition moved = lock.newCondition();
-    // Guarded by lock.
     @GuardedBy("lock")
     private long inFlightBytes;
     @GuardedBy("lock")
     private boolean gone;
 
-    // For the writer's thread only.
+    // Confined to the writer's thread.
     private boolean begun;
     private long writtenBytes;
 
-    // For the event loop only.
+    // Confined to the event loop.
     private boolean chunked;
     private boolean keepAlive;
     private boolean firstPiece = true;
@@ -94,7 +93,7 @@ final class StreamedResponse implements BodySink, Runnable {
     @Override
     public void write(FileBytes source) throws IOException, InterruptedException {
         KernelFileRegion region = connection.region(source);
-        // Counts as half the window whatever its size, so that one region is sent while the next is read.
+        // A region always counts as half the window, so that one can be sent while the next is read.
         send(region, source.count(), windowBytes / 2);
     }
 
@@ -118,20 +117,20 @@ final class StreamedResponse implements BodySink, Runnable {
         return keepAlive;
     }
 
-    /** Called when the head is sent. */
+    /** Called when the head has been sent. */
     void sentHead(boolean inChunks, boolean keepsConnection) {
         chunked = inChunks;
         keepAlive = keepsConnection;
     }
 
-    /** Returns true at the first call only, for the first piece. */
+    /** Returns true only on the first call, which identifies the first piece. */
     boolean takeFirst() {
         boolean first = firstPiece;
         firstPiece = false;
         return first;
     }
 
-    /** Frees room in the window after bytes were sent, or will never be. */
+    /** Releases window space after bytes have been sent or abandoned. */
     void acknowledge(int bytes, boolean success) {
         budget.released(bytes);
         lock.lock();
@@ -144,7 +143,7 @@ final class StreamedResponse implements BodySink, Runnable {
         }
     }
 
-    /** Stops the stream, because the exchange is over. */
+    /** Aborts the stream because the exchange has ended. */
     void cut() {
         acknowledge(0, false);
     }
@@ -164,7 +163,11 @@ final class StreamedResponse implements BodySink, Runnable {
         send(piece, piece.readableBytes(), piece.readableBytes());
     }
 
-    /** @param weight bytes of the window that the piece takes */
+    /**
+     * Sends one piece, blocking until the window has space.
+     *
+     * @param weight window bytes that the piece occupies
+     */
     private void send(ReferenceCounted piece, long bytes, int weight) throws IOException, InterruptedException {
         boolean handedOver = false;
         try {
@@ -199,7 +202,7 @@ final class StreamedResponse implements BodySink, Runnable {
 
     private void abort(Throwable failure) {
         if (!begun) {
-            // Nothing was sent yet, so the client can still get an error answer.
+            // Nothing has been sent yet, so the client can still receive an error response.
             exchange.deliver(exchange.errorResponse(failure));
             return;
         }
@@ -224,7 +227,7 @@ final class StreamedResponse implements BodySink, Runnable {
         }
     }
 
-    /** The client closed the connection or took nothing for too long. */
+    /** Thrown when the client has closed the connection or stalled for too long. */
     private static final class ClientGoneException extends IOException {
         private static final long serialVersionUID = 1L;
 

@@ -12,10 +12,7 @@ import io.netty.handler.ssl.SslProvider;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.X509ExtendedKeyManager;
 
-/**
- * Adds TLS at the start of a connection's pipeline, so that all handlers behind it read and write plain text. Safe for
- * all threads.
- */
+/** Adds TLS at the front of a connection's pipeline, so that all later handlers see plaintext. Thread-safe. */
 public final class TlsLayer {
     private final SslContext context;
 
@@ -23,7 +20,7 @@ public final class TlsLayer {
         this.context = context;
     }
 
-    /** For connections that come in. Clients must present a certificate if the options check them. */
+    /** Creates the layer for inbound connections. Client certificates are required if the settings verify clients. */
     static TlsLayer ofServer(Tls tls) {
         X509ExtendedKeyManager identity = tls.identity()
                 .orElseThrow(() -> new IllegalArgumentException("a TLS server requires a certificate"));
@@ -32,7 +29,7 @@ public final class TlsLayer {
         return new TlsLayer(built(builder, tls));
     }
 
-    /** For connections that go out. */
+    /** Creates the layer for outbound connections. */
     public static TlsLayer ofClient(Tls tls) {
         SslContextBuilder builder = SslContextBuilder.forClient();
         tls.identity().ifPresent(builder::keyManager);
@@ -41,8 +38,7 @@ public final class TlsLayer {
     }
 
     private static SslContext built(SslContextBuilder builder, Tls tls) {
-        // The provider of the JDK works with its key and trust managers, so certificates can be replaced while the
-        // server runs.
+        // The JDK provider consults the key and trust managers directly, so certificates can be rotated at runtime.
         builder.sslProvider(SslProvider.JDK).protocols(tls.protocols()).sessionTimeout(Tls.SESSION_SECONDS);
         if (!tls.cipherSuites().isEmpty()) builder.ciphers(tls.cipherSuites());
         try {
@@ -57,14 +53,14 @@ public final class TlsLayer {
         channel.pipeline().addLast(new PlainTextDetector(), context.newHandler(channel.alloc()));
     }
 
-    /** Adds TLS to an outgoing connection; the returned handler tells when the handshake is done. */
+    /** Adds TLS to an outbound connection. The returned handler signals handshake completion. */
     public SslHandler connect(Channel channel, String host, int port) {
         SslHandler handler = context.newHandler(channel.alloc(), host, port);
         channel.pipeline().addLast(handler);
         return handler;
     }
 
-    /** Ends our side of a connection and leaves the other's open, whether or not it is encrypted. */
+    /** Half-closes a connection, with or without TLS, leaving the inbound side open. */
     static void endOutput(DuplexChannel channel) {
         ChannelPipeline pipeline = channel.pipeline();
         SslHandler tls = pipeline.get(SslHandler.class);

@@ -6,9 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Addresses and networks that may write and administer. An empty list admits everybody. Safe for all threads.
+ * The addresses and networks that may write and administer. An empty list allows all clients. Thread-safe.
  *
- * <p>Source: docs/protocol/configuration.md, White list. Only the address of the socket counts, no forwarding header.
+ * <p>Source: docs/protocol/configuration.md, Whitelist. Only the socket address is checked; forwarding headers are
+ * ignored.
  */
 public final class WhiteList {
     private record Network(byte[] address, int prefixBits) {
@@ -30,9 +31,10 @@ public final class WhiteList {
     }
 
     /**
-     * Reads addresses such as {@code 10.0.0.7} or {@code ::1} and networks such as {@code 10.0.0.0/8}.
+     * Parses addresses such as {@code 10.0.0.7} or {@code ::1} and networks such as {@code 10.0.0.0/8}.
      *
-     * @throws IllegalArgumentException if an entry is neither; names are refused, because what they resolve to changes
+     * @throws IllegalArgumentException if an entry is neither; host names are rejected because their resolution can
+     *     change
      */
     public static WhiteList of(List<String> entries) {
         List<Network> networks = new ArrayList<>();
@@ -42,7 +44,7 @@ public final class WhiteList {
         return new WhiteList(networks);
     }
 
-    /** Replaces the entries by those of another list, for all who use this one. */
+    /** Replaces the entries with those of another list, affecting all users of this instance. */
     public void replaceBy(WhiteList other) {
         networks = other.networks;
     }

@@ -21,11 +21,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Memory is bounded when one side is fast and the other one slow. */
+/** Verifies that memory stays bounded when one side is fast and the other is slow. */
 class BackPressureTest {
     private static final Duration LIMIT = Await.LONGEST;
     private static final int WINDOW = 64 << 10;
-    /** Bytes that the socket buffers of both sides may hold in addition to the windows. */
+    /** Bytes that the socket buffers on both sides may hold in addition to the windows. */
     private static final long SYSTEM_BUFFERS = 16 << 20;
     private static final long BODY = 256L << 20;
 
@@ -49,7 +49,7 @@ class BackPressureTest {
                 assertThat(client.head().status()).isEqualTo(200);
                 long stopped = awaitStandstill(accepted);
                 assertThat(stopped).isLessThan(SYSTEM_BUFFERS);
-                // Continues only as far as the reader does.
+                // The writer advances only as far as the reader does.
                 client.readFully(8 << 20);
                 Await.until("the writer resumes", LIMIT, () -> accepted.get() >= 8 << 20);
                 assertThat(awaitStandstill(accepted)).isLessThan((8 << 20) + SYSTEM_BUFFERS);
@@ -160,8 +160,8 @@ class BackPressureTest {
                 all.add(client);
                 Thread.ofVirtual().start(() -> {
                     sendQuietly(client, "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: " + BODY + "\r\n\r\n");
-                    // Small enough for the system's socket buffers: the client closes its side while the server does
-                    // not read.
+                    // Small enough to fit in the socket buffers, so the client can half-close while the server is not
+                    // reading.
                     for (int piece = 0; piece < 10; piece++) {
                         sendQuietly(client, new byte[100_000]);
                         sent.addAndGet(100_000);
@@ -175,7 +175,8 @@ class BackPressureTest {
             }
             assertThat(begun.await(60, TimeUnit.SECONDS)).isTrue();
             awaitStandstill(sent);
-            // Pooled memory comes in chunks of 1 MiB per event loop; a window may be overrun by one receive buffer.
+            // Pooled memory is allocated in 1 MiB chunks per event loop, and a window may be exceeded by one receive
+            // buffer.
             assertThat(server.usedDirectBytes()).isLessThan(clients * 2L * (WINDOW + (64 << 10)) + (4 << 20));
             go.countDown();
             for (RawClient client : all) client.close();
@@ -217,7 +218,11 @@ class BackPressureTest {
         return TestServer.start(routes, options -> options.withLimits(HttpLimits.defaults().withWindows(WINDOW, WINDOW)));
     }
 
-    /** Reads a body that repeats {@code content}. @return its length */
+    /**
+     * Reads and verifies a body that consists of repetitions of {@code content}.
+     *
+     * @return the body length
+     */
     private static long check(Request request, byte[] content) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(100_003);
         long total = 0;

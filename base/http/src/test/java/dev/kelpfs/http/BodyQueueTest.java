@@ -20,8 +20,8 @@ class BodyQueueTest {
     }
 
     /**
-     * A sender that was told to stop may still deliver some pieces. If one of them came when the reader had taken some
-     * bytes, but less than half, the queue forgot to call onRoom, and both sides waited for each other.
+     * Regression test: a paused sender may still deliver a few pieces. If one arrived after the reader had consumed
+     * some bytes, but less than half, the queue never called the resume callback and both sides deadlocked.
      */
     @Test
     void whoWasToldToStopIsToldToGoOnWhateverComesBetween() throws Exception {

@@ -8,7 +8,7 @@ import dev.kelpfs.http.ClientIdleTimer.Waiting;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** The timeouts, with a simulated clock. */
+/** Tests the timeouts with a simulated clock. */
 class ClientIdleTimerTest {
     private static final HttpTimeouts TIMEOUTS = HttpTimeouts.defaults()
             .withIdle(Duration.ofSeconds(30))

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Ordinary requests and their answers. */
+/** Tests ordinary requests and their responses. */
 class ExchangeTest {
     private static final List<String> SEEN = new CopyOnWriteArrayList<>();
     private static TestServer server;
@@ -112,7 +112,7 @@ class ExchangeTest {
         assertThat(answer.headers()).contains("Content-Type: text/plain; charset=utf-8", "Content-Length: 5", "Server: test");
         assertThat(HttpDates.parse(answer.header("Date"))).isPresent();
         assertThat(answer.header("Connection")).isEmpty();
-        // The end of an answer that an earlier test cut off may be seen only now.
+        // A response that an earlier test aborted may be reported as completed only now.
         assertThat(SEEN).filteredOn(line -> line.contains("/hello")).containsExactly("GET /hello 200");
     }
 

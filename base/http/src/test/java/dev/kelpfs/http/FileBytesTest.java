@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Sends bytes of files; here the kernel cannot send them, so they are copied in the end. */
+/** Tests sending file regions. The kernel cannot send these fakes, so the server falls back to copying. */
 class FileBytesTest {
     private static final Duration LIMIT = Await.LONGEST;
     private static final byte[] CONTENT = Seed.announced("file bytes").bytes(3_000_000);

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients that close their side after the request and still wait for the answer. */
+/** Tests clients that half-close the connection after the request and wait for the response. */
 class HalfClosedTest {
     private static final int PIECE_BYTES = 100_000;
     private static final int PIECES = 50;
@@ -29,7 +29,7 @@ class HalfClosedTest {
             client.send(ExchangeTest.get("/"));
             client.finishSending();
             Exchange exchange = slow.get(60, TimeUnit.SECONDS);
-            // The answer on a second connection proves that the event loops have seen the end of the first one's input.
+            // A response on a second connection proves that the event loops have seen EOF on the first.
             try (RawClient other = server.connect()) {
                 other.send("GET / HTTP/1.1\r\n\r\n");
                 assertThat(other.respond().status()).isEqualTo(400);

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Start, stop and the number of connections. */
+/** Tests startup, shutdown and the connection limit. */
 class HttpServerTest {
     private static final Routes.Builder HELLO = Routes.builder().fallback(x -> x.respond(Response.text(200, "hello")));
 
@@ -39,7 +39,7 @@ class HttpServerTest {
 
     @Test
     void passesOverAddressesThatTheMachineLacks() throws Exception {
-        // 203.0.113.0/24 is reserved for documentation, so this machine does not have it.
+        // 203.0.113.0/24 is reserved for documentation, so no local interface has this address.
         InetSocketAddress absent = new InetSocketAddress("203.0.113.1", 0);
         try (HttpRuntime runtime = HttpRuntime.start(1, InstantSource.system(), Ticker.system())) {
             HttpServerOptions both = HttpServerOptions.on(List.of(TestServer.loopback(0), absent));
@@ -159,7 +159,7 @@ class HttpServerTest {
             Exchange exchange = running.get(60, TimeUnit.SECONDS);
             server.server().close();
             assertThat(client.isClosedByServer()).isTrue();
-            // The client has left, which is no failure of the handler.
+            // The client has disconnected, which must not fail the handler.
             exchange.respond(Response.text(200, "too late"));
         }
     }

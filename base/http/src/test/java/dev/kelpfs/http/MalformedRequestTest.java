@@ -11,7 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Malformed requests get an error answer and a closed connection; the rest is never taken for a second request. */
+/**
+ * Verifies that a malformed request gets an error response and a closed connection, and that the remaining bytes are
+ * never parsed as a second request.
+ */
 class MalformedRequestTest {
     private static TestServer server;
 
@@ -21,7 +24,7 @@ class MalformedRequestTest {
                 Routes.builder().fallback(x -> x.collect(1000, body -> x.respond(Response.text(200, "took " + body.readableBytes())))),
                 options -> options.withLimits(HttpLimits.defaults()
                         .withMaxUriBytes(2000).withMaxHeaders(4000, 40).withMaxBodyBytes(5000))
-                        // Some clients are still sending when they are refused, and may be slow.
+                        // Some clients are still sending when they are rejected, and may be slow.
                         .withTimeouts(HttpTimeouts.defaults().withDrain(Duration.ofMillis(200)).withLinger(Duration.ofSeconds(30))));
     }
 
@@ -92,7 +95,7 @@ class MalformedRequestTest {
     @MethodSource("requests")
     void isRefused(int status, String what, String request) throws Exception {
         try (RawClient client = server.connect()) {
-            // What follows must not be taken for a request.
+            // The trailing bytes must not be parsed as a request.
             client.send(request + "GET /smuggled HTTP/1.1\r\nHost: x\r\n\r\n");
             RawClient.RawResponse answer = client.respond();
             assertThat(answer.status()).isEqualTo(status);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Parsers of HTTP: dates, queries, paths, ids. */
+/** Tests the HTTP parsers for dates, queries, paths and request ids. */
 class ParsersTest {
     @Test
     void datesComeBack() {

@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Requests that are sent before the answers to earlier ones have come. */
+/** Tests requests that are sent before the responses to earlier ones have arrived. */
 class PipeliningTest {
     private static final int REQUESTS = 3000;
     private static final Duration LIMIT = Await.LONGEST;
@@ -51,7 +51,7 @@ class PipeliningTest {
             Thread sender = Thread.ofVirtual().start(() -> {
                 try {
                     client.send(all.toString());
-                    // The answers to what was sent must still come.
+                    // Responses to the requests already sent must still arrive.
                     client.finishSending();
                 } catch (IOException failed) {
                     throw new UncheckedIOException(failed);
@@ -76,7 +76,7 @@ class PipeliningTest {
                 RawClient client = server.connect()) {
             client.send(ExchangeTest.get("/").repeat(100));
             Exchange waiting = first.get(60, TimeUnit.SECONDS);
-            // The answer on a second connection proves that the event loops have had time to continue.
+            // A response on a second connection proves that the event loops have had time to make progress.
             assertThat(server.ask(ExchangeTest.get("/")).status()).isEqualTo(204);
             assertThat(begun).hasValue(2);
             waiting.respond(Response.of(204));

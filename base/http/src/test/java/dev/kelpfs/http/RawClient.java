@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A client that sends exactly the bytes it is told, and reads answers strictly. Text is ISO-8859-1: one char, one byte. */
+/** A client that sends exactly the given bytes and parses responses strictly. Text is ISO-8859-1, one byte per char. */
 final class RawClient implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 60_000;
 
@@ -29,7 +29,11 @@ final class RawClient implements AutoCloseable {
         return connect(port, 0);
     }
 
-    /** @param receiveBufferBytes of the socket, 0 for the system's choice */
+    /**
+     * Connects to a loopback port.
+     *
+     * @param receiveBufferBytes the socket's receive buffer size, or 0 for the system default
+     */
     static RawClient connect(int port, int receiveBufferBytes) throws IOException {
         Socket socket = new Socket();
         if (receiveBufferBytes > 0) socket.setReceiveBufferSize(receiveBufferBytes);
@@ -39,7 +43,7 @@ final class RawClient implements AutoCloseable {
         return new RawClient(socket);
     }
 
-    /** One answer; for HEAD call {@link #head()} instead. */
+    /** A response. For a HEAD request, read it with {@link #head()}. */
     record RawResponse(int status, List<String> headers, byte[] body) {
         String text() {
             return new String(body, StandardCharsets.ISO_8859_1);
@@ -69,7 +73,7 @@ final class RawClient implements AutoCloseable {
         socket.shutdownOutput();
     }
 
-    /** Closes so that the peer sees a reset. */
+    /** Closes the connection with a TCP reset. */
     void reset() throws IOException {
         socket.setSoLinger(true, 0);
         socket.close();
@@ -81,7 +85,7 @@ final class RawClient implements AutoCloseable {
         return new RawResponse(head.status, head.headers, body(head));
     }
 
-    /** Status and headers only. */
+    /** Reads only the status line and headers. */
     RawResponse head() throws IOException {
         String status = line();
         if (!status.startsWith("HTTP/1.1 ")) throw new AssertionError("invalid status line: " + status);
@@ -90,7 +94,7 @@ final class RawClient implements AutoCloseable {
         return new RawResponse(Integer.parseInt(status.substring(9, 12)), headers, new byte[0]);
     }
 
-    /** Whether the server closes without another byte. */
+    /** Returns whether the server closes the connection without sending another byte. */
     boolean isClosedByServer() throws IOException {
         try {
             return in.read() < 0;
@@ -99,7 +103,7 @@ final class RawClient implements AutoCloseable {
         }
     }
 
-    /** Whether something has come that was not read yet. */
+    /** Returns whether unread bytes are available. */
     boolean isResponseThere() throws IOException {
         return in.available() > 0;
     }

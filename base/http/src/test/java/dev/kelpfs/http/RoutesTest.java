@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Routes find the handler of a request. */
+/** Tests how requests are routed to handlers. */
 class RoutesTest {
     private static TestServer server;
 

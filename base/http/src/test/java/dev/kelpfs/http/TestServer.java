@@ -10,7 +10,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** A server on the loopback address, with a runtime of its own. */
+/** A server on the loopback address with a dedicated runtime. */
 final class TestServer implements AutoCloseable {
     private final HttpRuntime runtime;
     private final HttpServer server;
@@ -47,7 +47,7 @@ final class TestServer implements AutoCloseable {
         return server.port();
     }
 
-    /** Memory that the buffers of this runtime have taken from the system. */
+    /** Returns the direct memory allocated by this runtime's buffer pool. */
     long usedDirectBytes() {
         return ((PooledByteBufAllocator) runtime.allocator()).metric().usedDirectMemory();
     }
@@ -60,7 +60,7 @@ final class TestServer implements AutoCloseable {
         return RawClient.connect(server.port());
     }
 
-    /** Sends one request on a connection of its own. */
+    /** Sends one request on a new connection. */
     RawClient.RawResponse ask(String request) throws IOException {
         try (RawClient client = connect()) {
             client.send(request);

@@ -11,7 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Timeouts for slow and idle clients. */
+/** Tests the timeouts for slow and idle clients. */
 class TimeoutsTest {
     private static final Duration SHORT = Duration.ofMillis(150);
     private static final Duration LONG = Duration.ofSeconds(50);
@@ -19,7 +19,7 @@ class TimeoutsTest {
     @Test
     void idleConnectionIsClosedWithoutAWord() throws Exception {
         try (TestServer server = start(HttpTimeouts.defaults().withIdle(SHORT))) {
-            // A client that is late with its first request counts as idle too; then another one tries.
+            // A client that is late with its first request also counts as idle; in that case, retry with a new one.
             Await.until("the idle connection is closed after a timely request", LONG, () -> {
                 try (RawClient client = server.connect()) {
                     client.send(ExchangeTest.get("/"));
@@ -83,7 +83,7 @@ class TimeoutsTest {
     @Test
     void slowHandlersAreNobodysFault() throws Exception {
         CompletableFuture<Exchange> waiting = new CompletableFuture<>();
-        // Long enough to send a request on a new connection, however busy this machine is.
+        // Long enough to send a request on a new connection, even on a busy machine.
         Duration idleLimit = Duration.ofSeconds(3);
         HttpTimeouts impatient = HttpTimeouts.defaults().withIdle(idleLimit).withHead(SHORT).withBody(SHORT, 1_000_000);
         try (TestServer server = TestServer.start(
@@ -95,7 +95,7 @@ class TimeoutsTest {
             try (RawClient idle = server.connect()) {
                 idle.send(ExchangeTest.get("/"));
                 assertThat(idle.respond().status()).isEqualTo(204);
-                // When a later idle connection is closed, the timeouts of the busy one have been checked too.
+                // Once a later idle connection has been closed, the busy connection's timeouts have been checked too.
                 assertThat(idle.readToEnd()).isEmpty();
             }
             exchange.respond(Response.text(200, "at last"));

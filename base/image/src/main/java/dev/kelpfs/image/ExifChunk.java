@@ -5,7 +5,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Finds the EXIF metadata in a PNG or WebP file: a TIFF directory in its own chunk. Pure.
+ * Locates the EXIF metadata in a PNG or WebP file, which is a TIFF directory in a dedicated chunk. Stateless.
  *
  * <p>Source: https://www.w3.org/TR/png-3/#eXIf; RFC 9649, section 2.7.1.5.
  */
@@ -14,12 +14,12 @@ final class ExifChunk {
     private static final int WEBP_HEAD_BYTES = 12;
     private static final int CHUNK_HEAD_BYTES = 8;
     private static final int PNG_CHECKSUM_BYTES = 4;
-    /** Some programs write the JPEG marker before it. */
+    /** The JPEG EXIF marker, which some applications prepend to the directory. */
     private static final String JPEG_MARKER = "Exif\0\0";
 
     private ExifChunk() {}
 
-    /** The directory; empty if there is none, or the file is of another format. */
+    /** Returns the TIFF directory, or an empty buffer if there is none or the file has another format. */
     static ByteBuffer of(byte[] file) {
         if (text(file, 1, 3).equals("PNG")) return png(file);
         if (text(file, 0, 4).equals("RIFF") && text(file, 8, 4).equals("WEBP")) return webp(file);

@@ -21,11 +21,11 @@ import javax.imageio.stream.MemoryCacheImageOutputStream;
 import org.w3c.dom.NodeList;
 
 /**
- * An animated GIF. Its frames are transformed one by one, so the result has the same animation and timing. Pure.
+ * An animated GIF. Frames are transformed individually, so the result keeps its animation and timing. Immutable.
  *
- * @param width of the whole picture; a frame may cover a part of it only
- * @param height of the whole picture
- * @param frames at least 2
+ * @param width the canvas width; a frame may cover only part of the canvas
+ * @param height the canvas height
+ * @param frames the number of frames, at least 2
  */
 record GifAnimation(int width, int height, int frames) {
     private static final int SIZE_AT = 6;
@@ -35,7 +35,7 @@ record GifAnimation(int width, int height, int frames) {
     private static final String CONTROL = "GraphicControlExtension";
     private static final String LOOP = "NETSCAPE";
 
-    /** Empty if the file is not an animated GIF. */
+    /** Returns the animation, or empty if the file is not an animated GIF. */
     static Optional<GifAnimation> of(byte[] file) throws IOException {
         if (file.length < HEAD_BYTES || file[0] != 'G' || file[1] != 'I' || file[2] != 'F') return Optional.empty();
         ImageReader reader = reader(file);
@@ -47,7 +47,11 @@ record GifAnimation(int width, int height, int frames) {
         }
     }
 
-    /** The file with every frame transformed. @param change gets the complete picture of each frame */
+    /**
+     * Returns the file with every frame transformed.
+     *
+     * @param change receives the fully composited image of each frame
+     */
     byte[] changed(byte[] file, UnaryOperator<BufferedImage> change) throws IOException {
         ImageReader reader = reader(file);
         ImageWriter writer = ImageIO.getImageWritersByFormatName("gif").next();
@@ -79,7 +83,7 @@ record GifAnimation(int width, int height, int frames) {
         return out.toByteArray();
     }
 
-    /** Delay and repetition of the original frame, for a frame that covers the whole picture. */
+    /** Builds metadata for a full-canvas frame, keeping the original frame's delay and loop count. */
     private static IIOMetadata described(ImageWriter writer, BufferedImage frame, IIOMetadataNode original) throws IOException {
         IIOMetadata metadata = writer.getDefaultImageMetadata(ImageTypeSpecifier.createFromRenderedImage(frame), null);
         IIOMetadataNode root = (IIOMetadataNode) metadata.getAsTree(FRAME_FORMAT);

@@ -12,7 +12,7 @@ import javax.imageio.ImageIO;
 import javax.imageio.ImageReadParam;
 import javax.imageio.ImageReader;
 
-/** Decodes an image. The format is detected from the content, not from the name. For one thread. */
+/** Decodes an image, detecting the format from the content rather than the name. Not thread-safe. */
 final class ImageDecoder implements AutoCloseable {
     private static final Set<String> FORMATS = Set.of("png", "jpeg", "jpg", "gif", "webp");
 
@@ -24,7 +24,7 @@ final class ImageDecoder implements AutoCloseable {
         this.holdsAll = holdsAll;
     }
 
-    /** Empty if the file is not an image of a supported format. */
+    /** Opens a decoder, or returns empty if the file is not in a supported image format. */
     static Optional<ImageDecoder> open(byte[] file) throws IOException {
         var input = new ByteArrayImageInputStream(file);
         for (Iterator<ImageReader> readers = ImageIO.getImageReaders(input); readers.hasNext(); ) {
@@ -34,7 +34,7 @@ final class ImageDecoder implements AutoCloseable {
                 reader.dispose();
                 continue;
             }
-            // Metadata such as texts and profiles is ignored, because it could decompress to any size.
+            // Ignore metadata such as text chunks and profiles, which could decompress to any size.
             reader.setInput(input, true, true);
             return Optional.of(new ImageDecoder(reader, format.equals("webp")));
         }
@@ -49,12 +49,12 @@ final class ImageDecoder implements AutoCloseable {
         return reader.getHeight(0);
     }
 
-    /** Number of pixels in memory while a part is decoded. */
+    /** Returns the number of pixels held in memory while a region is decoded. */
     long heldPixels(ResizePlan.Part part, int step) throws IOException {
         return holdsAll ? (long) width() * height() : part.pixels() / ((long) step * step);
     }
 
-    /** Decodes every {@code step}th row and column of a part of the first image. */
+    /** Decodes every {@code step}th row and column of a region of the first image. */
     BufferedImage read(ResizePlan.Part part, int step) throws IOException {
         ImageReadParam how = reader.getDefaultReadParam();
         how.setSourceRegion(new Rectangle(part.left(), part.top(), part.width(), part.height()));

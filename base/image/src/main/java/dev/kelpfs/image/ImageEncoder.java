@@ -36,13 +36,13 @@ final class ImageEncoder {
         return file.toByteArray();
     }
 
-    /** Converts the image to one with an int for each pixel, which all operations support. */
+    /** Converts the image to a packed-int type, which all operations support. */
     static BufferedImage withIntegers(BufferedImage picture) {
         int type = picture.getColorModel().hasAlpha() ? BufferedImage.TYPE_INT_ARGB : BufferedImage.TYPE_INT_RGB;
         return picture.getType() == type ? picture : drawn(picture, type, new Color(0, true));
     }
 
-    /** JPEG has no transparency; transparent pixels become white. */
+    /** Flattens transparent pixels to white, because JPEG has no transparency. */
     private static BufferedImage opaque(BufferedImage picture) {
         return picture.getColorModel().hasAlpha() ? drawn(picture, BufferedImage.TYPE_INT_RGB, Color.WHITE) : picture;
     }

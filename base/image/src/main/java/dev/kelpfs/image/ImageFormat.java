@@ -8,7 +8,7 @@ public enum ImageFormat {
     PNG("png", true),
     JPEG("jpeg", true),
     GIF("gif", true),
-    /** Can be decoded, but is encoded as PNG and cannot be cropped. */
+    /** Decode only: results are encoded as PNG, and cropping is not supported. */
     WEBP("png", false);
 
     private final String written;
@@ -19,7 +19,11 @@ public enum ImageFormat {
         this.supportsCrop = supportsCrop;
     }
 
-    /** @param extension with its dot, in any case */
+    /**
+     * Returns the format for a file extension.
+     *
+     * @param extension the case-insensitive extension, including the dot
+     */
     public static Optional<ImageFormat> ofExtension(String extension) {
         return switch (extension.toLowerCase(Locale.ROOT)) {
             case ".png" -> Optional.of(PNG);
@@ -30,7 +34,7 @@ public enum ImageFormat {
         };
     }
 
-    /** Name of the format in which transformed images are encoded. */
+    /** Returns the name of the format used to encode transformed images. */
     String written() {
         return written;
     }

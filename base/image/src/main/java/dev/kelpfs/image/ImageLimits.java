@@ -3,25 +3,28 @@ package dev.kelpfs.image;
 import java.util.Optional;
 
 /**
- * Limits for processing one image. Computed from its size, before it is decoded. Pure.
+ * Limits for processing one image, evaluated from its dimensions before it is decoded. Immutable.
  *
- * @param memoryBytes memory for all images together; an image that needs more is refused
+ * @param memoryBytes total memory for all images; an image that needs more is rejected
  */
 record ImageLimits(long memoryBytes) {
-    /** Maximum number of decoded pixels, which limits the time. */
+    /** Maximum number of decoded pixels, which bounds processing time. */
     static final long MAX_DECODED_PIXELS = 64 << 20;
 
-    /** Larger images are subsampled while decoding if the result is much smaller. */
+    /** Images above this size are subsampled during decoding if the result is much smaller. */
     private static final long SUBSAMPLED_PIXELS = 4 << 20;
 
-    /** One copy as decoded and one with an int for each pixel. */
+    /** Covers the decoded image and its packed-int copy. */
     private static final int BYTES_PER_HELD_PIXEL = 8;
-    /** Made once as it is stored, once upright, and once to be written. */
+    /** Covers three copies: in stored orientation, upright, and for encoding. */
     private static final int BYTES_PER_RESULT_PIXEL = 16;
 
     private static final int FIRST_PART = 3;
 
-    /** Distance of the decoded rows and columns; 1 for all. At least twice the rows and columns of the result are decoded. */
+    /**
+     * Returns the subsampling step, where 1 decodes everything. At least twice the result's rows and columns are
+     * decoded.
+     */
     static int step(ResizePlan plan) {
         int step = 1;
         while (plan.part().pixels() / ((long) step * step) > SUBSAMPLED_PIXELS
@@ -32,24 +35,28 @@ record ImageLimits(long memoryBytes) {
         return step;
     }
 
-    /** Memory to reserve when only the length of the file is known: enough for a photo that is made much smaller. */
+    /** Returns the memory to reserve when only the file length is known: enough for a heavily downscaled photo. */
     long firstBytes(long fileBytes) {
         return Math.min(memoryBytes, fileBytes + memoryBytes / FIRST_PART);
     }
 
-    /** Memory needed for a plan. */
+    /** Returns the memory needed for a plan. */
     static long bytes(long fileBytes, ResizePlan plan, long heldPixels) {
         long between = (long) plan.width() * (plan.part().height() / step(plan)) * Integer.BYTES;
         return fileBytes + heldPixels * BYTES_PER_HELD_PIXEL + plan.pixels() * BYTES_PER_RESULT_PIXEL + between;
     }
 
-    /** Why a picture of this size is not decoded; empty if it may be. @param frames more than 1 if it moves */
+    /**
+     * Returns the reason that an image of this size cannot be decoded, or empty if it can.
+     *
+     * @param frames the frame count; more than 1 for an animation
+     */
     static Optional<String> tooManyPixels(int width, int height, int frames) {
         if ((long) width * height <= MAX_DECODED_PIXELS / frames) return Optional.empty();
         return Optional.of("the image is " + width + " x " + height + " pixels" + (frames > 1 ? " in each of " + frames + " frames" : "") + ", which exceeds the limit of " + MAX_DECODED_PIXELS + " pixels; request the original without resizing or cropping");
     }
 
-    /** Why a plan is refused; empty if it is not. */
+    /** Returns the reason that a plan is rejected, or empty if it is allowed. */
     Optional<String> tooMuchMemory(long bytes, ResizePlan plan) {
         if (bytes <= memoryBytes) return Optional.empty();
         return Optional.of("resizing " + plan.part().width() + " x " + plan.part().height() + " to " + plan.width() + " x " + plan.height() + " pixels needs " + bytes + " bytes, but the image memory limit is " + memoryBytes + "; request a smaller size or the original image, or increase the server's heap");

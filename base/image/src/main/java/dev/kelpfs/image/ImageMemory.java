@@ -12,9 +12,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
- * Limits the memory of images that are being processed, and of results that are being sent. Requests are granted in
- * their order. Only a request for more memory than slow clients leave free is overtaken, because it may have to wait
- * for long. Safe for all threads.
+ * Limits the memory used by images being processed and results being sent. Requests are granted in FIFO order. The only
+ * requests that can be overtaken are those needing memory that slow clients hold, since they may wait a long time.
+ * Thread-safe.
  */
 final class ImageMemory {
     /** Interval at which a waiting request checks whether its client is still connected. */
@@ -23,7 +23,7 @@ final class ImageMemory {
     private final long totalBytes;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** Guarded by {@code lock}, as are the next two and all fields of shares. */
+    /** This field, the next two, and all fields of reservations are guarded by {@code lock}. */
     @GuardedBy("lock")
     private final List<Share> waiting = new ArrayList<>();
     @GuardedBy("lock")
@@ -37,11 +37,11 @@ final class ImageMemory {
     }
 
     /**
-     * Waits for a share.
+     * Blocks until memory is reserved.
      *
-     * @param bytes at most the limit
-     * @param abandoned polled: whether the client has disconnected
-     * @return empty if no memory became free in time, or the client disconnected
+     * @param bytes the amount, at most the limit
+     * @param abandoned polled while waiting; returns true if the client has disconnected
+     * @return empty on timeout or if the client disconnected
      */
     Optional<Share> acquire(long bytes, Duration maxWait, BooleanSupplier abandoned) throws InterruptedException {
         lock.lockInterruptibly();
@@ -63,7 +63,7 @@ final class ImageMemory {
         }
     }
 
-    /** Number of waiting requests. */
+    /** Returns the number of waiting requests. */
     int waiting() {
         lock.lock();
         try {
@@ -73,7 +73,7 @@ final class ImageMemory {
         }
     }
 
-    /** Grants free memory to waiting requests. The caller holds the lock. */
+    /** Grants free memory to waiting requests. */
     @GuardedBy("lock")
     private void grant() {
         for (Iterator<Share> asks = waiting.iterator(); asks.hasNext(); ) {
@@ -84,13 +84,13 @@ final class ImageMemory {
                 next.granted = true;
                 next.turn.signal();
             } else if (next.bytes <= totalBytes - resultBytesHeld) {
-                // It can be granted when the images being processed are done, so others must not overtake it.
+                // It will fit once the images in progress finish, so later requests must not overtake it.
                 return;
             }
         }
     }
 
-    /** The memory of one image; closing frees it. */
+    /** The memory reserved for one image. Closing releases it. */
     final class Share implements AutoCloseable {
         private final Condition turn;
         private long bytes;
@@ -102,7 +102,7 @@ final class ImageMemory {
             this.turn = turn;
         }
 
-        /** Changes the size without waiting; returns false if the memory is not free. */
+        /** Resizes the reservation without blocking. Returns false if the memory is not available. */
         boolean resize(long wantedBytes) {
             lock.lock();
             try {
@@ -114,7 +114,7 @@ final class ImageMemory {
             }
         }
 
-        /** Called after processing: keeps only the memory for the result. */
+        /** Shrinks the reservation to the size of the result, after processing. */
         void keep(long resultBytes) {
             lock.lock();
             try {
@@ -133,7 +133,7 @@ final class ImageMemory {
                 if (finished) resultBytesHeld -= bytes;
                 finished = false;
                 if (granted) change(0);
-                // The next in the queue may fit where this one did not.
+                // The next waiter may fit even though this one did not.
                 else if (waiting.remove(this)) grant();
             } finally {
                 lock.unlock();

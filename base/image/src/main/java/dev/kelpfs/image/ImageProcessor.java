@@ -17,14 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Transforms images on a few own threads, so that reads and writes are not delayed, and within a memory limit: a file
- * is read only when there is memory for it, its pixels and the result. Safe for all threads that may block.
+ * Transforms images on a small dedicated thread pool, so that reads and writes are not delayed. A file is only read
+ * once there is memory for it, its pixels and the result. Thread-safe; methods may block.
  */
 public final class ImageProcessor implements AutoCloseable {
-    /** The EXIF orientation is within this number of bytes from the start of a file. */
+    /** Number of leading bytes of a file that contain the EXIF orientation. */
     public static final int ORIENTATION_BYTES = 128 << 10;
 
-    /** Maximum number of waiting and running requests; more are refused at once. */
+    /** Maximum number of queued and running requests; further requests are rejected immediately. */
     static final int MAX_REQUESTS = 256;
 
     private static final Logger LOG = LoggerFactory.getLogger(ImageProcessor.class);
@@ -39,9 +39,9 @@ public final class ImageProcessor implements AutoCloseable {
     private final ThreadPoolExecutor threads;
 
     /**
-     * Threads are started later.
+     * Creates a processor. Threads are started on demand.
      *
-     * @param memoryBytes memory for all images that are being processed or sent
+     * @param memoryBytes total memory for images being processed or sent
      * @param maxWait how long a request waits for memory
      */
     public ImageProcessor(long memoryBytes, Duration maxWait) {
@@ -54,7 +54,7 @@ public final class ImageProcessor implements AutoCloseable {
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** Maximum size of a file, so that it fits into memory with its pixels. */
+    /** Returns the maximum file size that fits in memory together with its pixels. */
     public long maxFileBytes() {
         return limits.memoryBytes() / 2;
     }
@@ -74,7 +74,7 @@ public final class ImageProcessor implements AutoCloseable {
                 Orientation orientation = Orientation.of(Orientation.numberIn(content));
                 int width = reader.width();
                 int height = reader.height();
-                // Sizes and cuts mean the picture as it is shown.
+                // Sizes and crops refer to the image as displayed.
                 Optional<ResizePlan> plan = ResizePlan.of(
                                 request, format, orientation.isOnSide() ? height : width, orientation.isOnSide() ? width : height)
                         .map(shown -> orientation.stored(shown, width, height));
@@ -103,15 +103,15 @@ public final class ImageProcessor implements AutoCloseable {
     }
 
     /**
-     * Whether a JPEG has an EXIF orientation other than upright.
+     * Returns whether a JPEG has an EXIF orientation other than upright.
      *
-     * @param start of the file, {@link #ORIENTATION_BYTES} if it has so many
+     * @param start the first {@link #ORIENTATION_BYTES} of the file, or all of it if it is shorter
      */
     public static boolean isRotated(byte[] start) {
         return !Orientation.of(Orientation.numberIn(start)).equals(Orientation.UPRIGHT);
     }
 
-    /** Rotates a JPEG that {@link #isRotated} upright; the result has no EXIF orientation. */
+    /** Applies the EXIF orientation of a JPEG that {@link #isRotated}. The result has no EXIF orientation. */
     public ImageResult upright(ImageSource file) throws IOException, InterruptedException {
         return process(file, (content, share) -> {
             try (ImageDecoder reader = ImageDecoder.open(content).orElse(null)) {
@@ -131,14 +131,18 @@ public final class ImageProcessor implements AutoCloseable {
 
     /** Processes a file in memory. */
     private interface Job {
-        /** @param share the reserved memory, which may be too little */
+        /**
+         * Runs the job.
+         *
+         * @param reservation the reserved memory, which may be insufficient
+         */
         Attempt run(byte[] file, ImageMemory.Share share) throws IOException;
     }
 
     private sealed interface Attempt {
         record Done(ImageResult result) implements Attempt {}
 
-        /** More memory is needed, which is not free now. */
+        /** The job needs more memory than is currently available. */
         record NeedsMore(long bytes) implements Attempt {}
     }
 
@@ -158,7 +162,7 @@ public final class ImageProcessor implements AutoCloseable {
                     case Attempt.Done(ImageResult result) -> {
                         return result;
                     }
-                    // The file is dropped before waiting for more memory, to prevent deadlocks.
+                    // Drop the file before waiting for more memory, to avoid deadlock.
                     case Attempt.NeedsMore(long needed) -> bytes = needed;
                 }
             }
@@ -167,7 +171,7 @@ public final class ImageProcessor implements AutoCloseable {
         }
     }
 
-    /** Frees the memory, unless the result still needs it. */
+    /** Runs one attempt and releases its memory, unless the result still needs it. */
     private Attempt attempt(ImageSource file, Job job, ImageMemory.Share share) throws IOException, InterruptedException {
         boolean transferred = false;
         try {
@@ -211,7 +215,7 @@ public final class ImageProcessor implements AutoCloseable {
             return task.get();
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof Error error) throw error;
-            // Decoders throw all kinds of exceptions for damaged files, which are then not treated as images.
+            // Decoders throw arbitrary exceptions for corrupt files; treat those files as non-images.
             LOG.debug("failed to decode an image", failed.getCause());
             return UNCHANGED;
         }

@@ -6,16 +6,16 @@ import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import java.io.IOException;
 
-/** Transforms the content of a response if it is an image. For virtual threads. */
+/** Transforms response content if it is an image. Intended for virtual threads. */
 public record ImageResponses(ImageProcessor processor) {
     private static final int UNPROCESSABLE = 422;
 
     /**
-     * Transforms an image as requested by the client. Waits for free memory.
+     * Transforms an image as requested by the client, blocking until memory is available.
      *
-     * @param request cancelled when its client disconnects
-     * @param content owned by this method; closed, or returned if there is nothing to change
-     * @throws HttpException 422 if it is too large, 503 if too many other images are being processed
+     * @param request the request; the wait is cancelled if its client disconnects
+     * @param content the content; this method takes ownership and closes it, or returns it if no change is needed
+     * @throws HttpException 422 if the image is too large, or 503 if too many images are being processed
      */
     public ContentSource transform(Request request, ContentSource content, ImageFormat format, ResizeRequest resize)
             throws IOException, InterruptedException {

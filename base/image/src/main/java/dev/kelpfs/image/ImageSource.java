@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.util.function.BooleanSupplier;
 
 /**
- * An image file that is read when there is memory for it.
+ * An image file that is read once memory is available.
  *
- * @param bytes its length
- * @param content reads the whole file; called by the requesting thread, and again if the file was dropped meanwhile
- * @param abandoned whether the client has disconnected
+ * @param bytes the file length
+ * @param content reads the whole file; called on the requesting thread, and again if the file was dropped in the
+ *     meantime
+ * @param abandoned returns whether the client has disconnected
  */
 public record ImageSource(long bytes, Content content, BooleanSupplier abandoned) {
     /** Reads the file. */

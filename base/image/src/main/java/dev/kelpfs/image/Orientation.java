@@ -13,17 +13,20 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The orientation of an image, as in the EXIF numbers 1 to 8.
+ * An image orientation, corresponding to the EXIF values 1 to 8.
  *
- * @param mirrored whether left and right are swapped, before the rotation
- * @param quarters number of clockwise rotations by 90° that make it upright
+ * @param mirrored whether the image is flipped horizontally before rotation
+ * @param quarters the number of 90° clockwise rotations that make it upright
  */
 record Orientation(boolean mirrored, int quarters) {
     static final Orientation UPRIGHT = new Orientation(false, 0);
 
     static final int UPRIGHT_NUMBER = 1;
 
-    /** The number in a JPEG, PNG or WebP file; that of an upright picture if there is none that can be read. */
+    /**
+     * Returns the EXIF orientation value of a JPEG, PNG or WebP file, or the upright value if it is missing or
+     * unreadable.
+     */
     static int numberIn(byte[] file) {
         try {
             ByteBuffer chunk = ExifChunk.of(file);
@@ -63,17 +66,18 @@ record Orientation(boolean mirrored, int quarters) {
         };
     }
 
-    /** Whether width and height change places when the picture is shown. */
+    /** Returns whether width and height are swapped when the image is displayed. */
     boolean isOnSide() {
         return quarters % 2 == 1;
     }
 
     /**
-     * What has to be done to the picture as it is stored, so that it is as planned once it is upright.
+     * Maps a plan from display coordinates to stored coordinates, so that the result matches the plan once it is
+     * upright.
      *
-     * @param plan for the picture as it is shown
-     * @param width of the stored picture
-     * @param height of the stored picture
+     * @param plan the plan for the image as displayed
+     * @param width the stored image's width
+     * @param height the stored image's height
      */
     ResizePlan stored(ResizePlan plan, int width, int height) {
         ResizePlan.Part seen = plan.part();
@@ -98,7 +102,11 @@ record Orientation(boolean mirrored, int quarters) {
         return isOnSide() ? new ResizePlan(part, plan.height(), plan.width()) : new ResizePlan(part, plan.width(), plan.height());
     }
 
-    /** The picture turned upright. @param rotated with integers as pixels */
+    /**
+     * Returns the image rotated upright.
+     *
+     * @param rotated the image, with packed-int pixels
+     */
     BufferedImage upright(BufferedImage rotated) {
         int width = rotated.getWidth();
         int height = rotated.getHeight();

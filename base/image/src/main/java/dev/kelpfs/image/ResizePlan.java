@@ -3,11 +3,11 @@ package dev.kelpfs.image;
 import java.util.Optional;
 
 /**
- * The part of an image to use, and the size of the result. Pure.
+ * The source region of an image and the size of the result. Immutable.
  *
- * @param part the part to use
- * @param width of the result in pixels
- * @param height of the result in pixels
+ * @param part the source region
+ * @param width the result width in pixels
+ * @param height the result height in pixels
  */
 record ResizePlan(Part part, int width, int height) {
     /** A rectangle of pixels. */
@@ -18,8 +18,8 @@ record ResizePlan(Part part, int width, int height) {
     }
 
     /**
-     * Plans the transformation of an image of the given size; empty if it needs no change. A crop that exceeds the
-     * image is ignored. An image is resized only if it is larger than a requested side.
+     * Plans the transformation of an image of the given size, or returns empty if no change is needed. A crop that
+     * exceeds the image is ignored. An image is only resized if it exceeds a requested dimension.
      */
     static Optional<ResizePlan> of(ResizeRequest request, ImageFormat format, int width, int height) {
         boolean cut = request.hasCrop() && format.supportsCrop() && request.right() <= width && request.bottom() <= height;
@@ -58,7 +58,7 @@ record ResizePlan(Part part, int width, int height) {
                 : new ResizePlan(part, Math.max(1, (int) ((double) height * part.width / part.height)), height);
     }
 
-    /** The largest centered part with the aspect ratio of the given size. */
+    /** Returns the largest centered region with the aspect ratio of the given size. */
     private static Part middle(Part part, int width, int height) {
         boolean wide = (long) part.width * height > (long) width * part.height;
         if (wide) {
@@ -69,7 +69,7 @@ record ResizePlan(Part part, int width, int height) {
         return new Part(part.left, part.top + (part.height - taken) / 2, part.width, taken);
     }
 
-    /** {@code side * scale / unit}, rounded, at least 1. */
+    /** Returns {@code side * scale / unit}, rounded and at least 1. */
     private static int side(int side, int scale, int unit) {
         return (int) Math.max(1, Math.min(Integer.MAX_VALUE, Math.round((double) side * scale / unit)));
     }

@@ -3,31 +3,35 @@ package dev.kelpfs.image;
 import java.util.function.UnaryOperator;
 
 /**
- * The transformation that a client requests: the image is first cropped, then resized. Invalid numbers are 0.
+ * A client's requested transformation: the image is cropped first, then resized. Invalid numbers are treated as 0.
  *
  * @param left first column of the crop
  * @param top first row of the crop
- * @param right column after the crop
- * @param bottom row after the crop
- * @param width requested width in pixels; 0 for any
- * @param height requested height in pixels; 0 for any
+ * @param right exclusive end column of the crop
+ * @param bottom exclusive end row of the crop
+ * @param width requested width in pixels, or 0 if unconstrained
+ * @param height requested height in pixels, or 0 if unconstrained
  * @param mode how the image is fitted to the size
  */
 public record ResizeRequest(int left, int top, int right, int bottom, int width, int height, Mode mode) {
     /** How an image is fitted to the requested size. */
     public enum Mode {
-        /** To the exact size; a square by cropping, any other by distorting. */
+        /** Produces the exact size, by cropping for a square and by stretching otherwise. */
         EXACT,
-        /** The whole image within the size. */
+        /** Scales the whole image to fit within the size. */
         FIT,
-        /** The size is filled, and the rest is cropped on both sides. */
+        /** Fills the size and crops the overflow evenly on both sides. */
         FILL
     }
 
     /** No transformation. */
     public static final ResizeRequest NONE = new ResizeRequest(0, 0, 0, 0, 0, 0, Mode.EXACT);
 
-    /** @param parameter first value of a query parameter, empty if it is missing */
+    /**
+     * Parses the query parameters.
+     *
+     * @param parameter returns the first value of a parameter, or the empty string if it is missing
+     */
     public static ResizeRequest of(UnaryOperator<String> parameter) {
         Mode mode = switch (parameter.apply("mode")) {
             case "fit" -> Mode.FIT;
@@ -40,7 +44,7 @@ public record ResizeRequest(int left, int top, int right, int bottom, int width,
                 Math.max(0, number(parameter.apply("height"))), mode);
     }
 
-    /** Whether the request could change an image of this format. */
+    /** Returns whether the request could change an image of this format. */
     public boolean changes(ImageFormat format) {
         return hasSize() || (hasCrop() && format.supportsCrop());
     }

@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Rotates uploaded JPEG images upright, by their EXIF orientation.
+ * Rotates uploaded JPEG images upright according to their EXIF orientation.
  *
- * @param enabled whether it is enabled
+ * @param enabled whether rotation is enabled
  */
 public record UploadRotation(ImageProcessor processor, boolean enabled) {
-    /** Whether {@link #apply} must be called for a file; for any thread. */
+    /** Returns whether {@link #apply} must be called for a file. May be called from any thread. */
     public boolean appliesTo(UploadedFile file) {
         return enabled && !file.head().compressed()
                 && (file.head().mime().equals("image/jpeg")
@@ -19,10 +19,10 @@ public record UploadRotation(ImageProcessor processor, boolean enabled) {
     }
 
     /**
-     * Rotates an image; for virtual threads.
+     * Rotates an image. Intended for virtual threads.
      *
-     * @return empty if it is upright already, not an image, or too large
-     * @throws HttpException 503 if too many other images are being processed
+     * @return empty if the file is already upright, not an image, or too large
+     * @throws HttpException 503 if too many images are being processed
      */
     public Optional<ImageResult.Changed> apply(UploadedFile file) throws IOException, InterruptedException {
         long bytes = file.bytes();

@@ -33,7 +33,7 @@ class ImageProcessorTest {
 
     private final byte[] photo = noise();
 
-    /** A little more than the photo with its pixels. */
+    /** Slightly more than the encoded photo plus its decoded pixels. */
     private final long memoryBytes = photo.length + WIDTH * HEIGHT * 8L + (300 << 10);
 
     private static byte[] noise() {
@@ -104,7 +104,7 @@ class ImageProcessorTest {
         assertThat(ImageProcessor.isRotated(start)).isFalse();
     }
 
-    /** With a segment for EXIF behind the first two bytes. */
+    /** Inserts an EXIF segment after the first two bytes. */
     private static byte[] withOrientation(byte[] jpeg, int number) {
         byte[] exif = exif(number);
         ByteBuffer out = ByteBuffer.allocate(jpeg.length + exif.length + 10);

@@ -10,9 +10,9 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 
 /**
- * The token of a gRPC call, in the header {@code authorization: Bearer <token>}.
+ * The token of a gRPC call, carried in the {@code authorization: Bearer <token>} header.
  *
- * <p>Source: docs/protocol/configuration.md, Tokens of gRPC calls.
+ * <p>Source: docs/protocol/configuration.md, gRPC tokens.
  */
 public final class CallToken {
     private static final Metadata.Key<String> HEADER = Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
@@ -20,14 +20,14 @@ public final class CallToken {
 
     private CallToken() {}
 
-    /** The token of a received call; empty if it has none. */
+    /** Returns the token of an incoming call, or the empty string if there is none. */
     public static String of(Metadata headers) {
         String value = headers.get(HEADER);
         boolean isToken = value != null && value.regionMatches(true, 0, SCHEME, 0, SCHEME.length());
         return isToken ? value.substring(SCHEME.length()) : "";
     }
 
-    /** Adds a token to every call as long as there is a key. */
+    /** Returns an interceptor that adds a token to every call while a key is set. */
     static ClientInterceptor signedBy(ClusterKey key) {
         return new ClientInterceptor() {
             @Override

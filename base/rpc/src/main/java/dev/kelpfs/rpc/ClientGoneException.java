@@ -2,7 +2,7 @@ package dev.kelpfs.rpc;
 
 import java.io.IOException;
 
-/** The client of a streaming call has disconnected or no longer reads. */
+/** Thrown when the client of a streaming call has disconnected or stopped reading. */
 public final class ClientGoneException extends IOException {
     private static final long serialVersionUID = 1L;
 

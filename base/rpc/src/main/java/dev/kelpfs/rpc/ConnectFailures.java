@@ -4,24 +4,31 @@ import io.grpc.Status;
 import java.net.ConnectException;
 import org.jspecify.annotations.Nullable;
 
-/** Distinguishes calls that failed because no connection was made from those that reached the server. */
+/** Distinguishes calls that failed to connect from calls that reached the server. */
 public final class ConnectFailures {
-    /** What a call gets that begins on a channel right after {@link RpcChannels#to} has replaced it for others. */
+    /**
+     * Status description of a call started on a channel that {@link RpcChannels#to} has just replaced and shut down.
+     */
     private static final String REPLACED = "Channel shutdown invoked";
 
     private ConnectFailures() {}
 
-    /** True if no connection was made, so that nothing was sent. */
+    /** Returns whether the call failed to connect, so nothing was sent. */
     public static boolean isUnconnected(Status status) {
         return cause(status) != null;
     }
 
-    /** True if nothing was sent: no connection was made, or its channel was shut down before the call began. */
+    /**
+     * Returns whether nothing was sent, because the call failed to connect or its channel had already been shut down.
+     */
     public static boolean isUnsent(Status status) {
         return isUnconnected(status) || REPLACED.equals(status.getDescription());
     }
 
-    /** True if the connection was refused because nothing listens at the port: the server process has ended. */
+    /**
+     * Returns whether the connection was refused because nothing is listening on the port, meaning that the server
+     * process has exited.
+     */
     public static boolean isRefused(Status status) {
         ConnectException cause = cause(status);
         return cause != null && String.valueOf(cause.getMessage()).contains("refused");

@@ -24,13 +24,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the connections to one server. Calls on those above the limit are answered {@code UNAVAILABLE} with the reason, and the connection
- * is closed some seconds later; if there are many of these, too, at once. Safe for all threads.
+ * Limits the number of connections to a server. Calls on excess connections fail with {@code UNAVAILABLE} and a reason,
+ * and the connection is closed a few seconds later, or immediately if there are too many excess connections.
+ * Thread-safe.
  */
 @Sharable
 final class ConnectionLimit extends ChannelInboundHandlerAdapter implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimit.class);
-    /** Connections above the limit that get an answer at the same time. */
+    /** Maximum number of excess connections kept open concurrently to receive an error. */
     private static final int MOST_ANSWERED = 100;
     private static final int ANSWER_SECONDS = 5;
     private static final String REASON = "this server has reached its per-address or total connection limit;" + " close some connections or try again later";
@@ -43,7 +44,7 @@ final class ConnectionLimit extends ChannelInboundHandlerAdapter implements Serv
         this.places = places;
     }
 
-    /** Makes listening channels whose connections count. */
+    /** Returns a factory for listening channels whose connections count against the limit. */
     ChannelFactory<ServerChannel> counting(Supplier<ServerChannel> channels) {
         return () -> {
             ServerChannel channel = channels.get();
@@ -52,12 +53,16 @@ final class ConnectionLimit extends ChannelInboundHandlerAdapter implements Serv
         };
     }
 
-    /** @param accepted a new connection, which the next handler registers */
+    /**
+     * Admits or rejects a connection.
+     *
+     * @param accepted the new connection, which the next handler registers
+     */
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         Channel connection = (Channel) accepted;
         if (!(connection.remoteAddress() instanceof InetSocketAddress peer)) {
-            // It is closed already.
+            // Already closed.
             connection.unsafe().closeForcibly();
         } else if (places.take(peer.getAddress())) {
             connection.closeFuture().addListener(closed -> places.give(peer.getAddress()));
@@ -79,7 +84,7 @@ final class ConnectionLimit extends ChannelInboundHandlerAdapter implements Serv
         context.fireChannelRead(connection);
     }
 
-    /** Once a minute, because clients try again and again. */
+    /** Logs at most once a minute, because clients keep retrying. */
     private void report(ChannelHandlerContext context, InetSocketAddress peer) {
         if (!isReported.compareAndSet(false, true)) return;
         LOG.warn("rejecting gRPC connections, including one from {}: {}", peer.getAddress().getHostAddress(), REASON);

@@ -8,11 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The machine-readable reason of a failed gRPC call. Callers branch on this code, never on the message, which may contain
- * user-controlled paths.
+ * The machine-readable reason of a failed gRPC call. Callers branch on this code, never on the message, which may
+ * contain user-controlled paths.
  *
- * <p>Kelp servers send the constant's name in the {@code kelp-error} trailer of every failed call, so the names are part of the wire
- * protocol. A failure without the trailer comes from SeaweedFS and is classified by {@link SeaweedErrors}.
+ * <p>Kelp servers send the constant's name in the {@code kelp-error} trailer of every failed call, so the names are
+ * part of the wire protocol. A failure without the trailer comes from SeaweedFS and is classified by
+ * {@link SeaweedErrors}.
  *
  * <p>Source: docs/protocol/filer.md, gRPC errors.
  */
@@ -68,7 +69,9 @@ public enum ErrorCode {
         return trailers;
     }
 
-    /** Returns the code of the failed call in the cause chain of {@code failure}, or {@link #OTHER} if there is none. */
+    /**
+     * Returns the code of the failed call in the cause chain of {@code failure}, or {@link #OTHER} if there is none.
+     */
     public static ErrorCode of(Throwable failure) {
         return of(failure, List.of());
     }

@@ -7,7 +7,10 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 
-/** Adds {@link ErrorCode#OTHER} to failed calls that have no code, so that clients never parse the messages of a Kelp server. */
+/**
+ * Adds {@link ErrorCode#OTHER} to failed calls that have no code, so that clients never parse the messages of a Kelp
+ * server.
+ */
 final class ErrorCodeTrailer implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {

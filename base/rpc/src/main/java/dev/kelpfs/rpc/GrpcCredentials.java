@@ -9,7 +9,9 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.X509ExtendedKeyManager;
 
-/** Converts {@link Tls} to the credentials of gRPC. Clients must present a certificate if the settings check them. */
+/**
+ * Converts {@link Tls} settings to gRPC credentials. Client certificates are required if the settings verify clients.
+ */
 final class GrpcCredentials {
     private GrpcCredentials() {}
 
@@ -29,8 +31,7 @@ final class GrpcCredentials {
     }
 
     private static SslContext built(SslContextBuilder builder, Tls tls) {
-        // The provider of the JDK works with its key and trust managers, so certificates can be replaced while the
-        // server runs.
+        // The JDK provider consults the key and trust managers directly, so certificates can be rotated at runtime.
         GrpcSslContexts.configure(builder, SslProvider.JDK).protocols(tls.protocols()).sessionTimeout(Tls.SESSION_SECONDS);
         if (!tls.cipherSuites().isEmpty()) builder.ciphers(tls.cipherSuites());
         try {

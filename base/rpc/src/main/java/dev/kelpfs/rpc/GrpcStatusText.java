@@ -2,14 +2,14 @@ package dev.kelpfs.rpc;
 
 import io.grpc.Status;
 
-/** Describes the status of a call in one line for people; its own text includes the stack trace of the cause. */
+/** Formats a call status as one human-readable line. The status's own text would include the cause's stack trace. */
 public final class GrpcStatusText {
-    /** Description that the transport uses when it knows no reason. */
+    /** The generic description that the transport uses when it has no specific reason. */
     private static final String NOTHING = "io exception";
 
     private GrpcStatusText() {}
 
-    /** The code, the message of the other side, and the reason if no connection was made; always one line. */
+    /** Returns a single line with the status code, the peer's message, and the cause of a connection failure. */
     public static String of(Status status) {
         StringBuilder line = new StringBuilder(status.getCode().toString());
         String said = status.getDescription();

@@ -10,25 +10,29 @@ import io.grpc.stub.MetadataUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * gRPC headers that mark the caller as a process of Kelp, and tell what SeaweedFS's messages have no field for. These messages must not be
- * extended.
+ * gRPC headers that identify the caller as a Kelp process and carry data for which SeaweedFS's messages have no field.
+ * Those messages must not be extended.
  */
 public final class KelpPeerHeader {
     private static final Metadata.Key<String> HEADER = Metadata.Key.of("kelp-peer", Metadata.ASCII_STRING_MARSHALLER);
     private static final Context.Key<Boolean> IS_KELP = Context.key("kelp-peer");
-    /** The signature of the store with a filer's names, in hexadecimal. */
+    /** The signature of the filer's metadata store, in hexadecimal. */
     private static final Metadata.Key<String> STORE = Metadata.Key.of("kelp-filer-store", Metadata.ASCII_STRING_MARSHALLER);
     private static final Context.Key<Integer> FILER_STORE = Context.key("kelp-filer-store");
     private static final int HEXADECIMAL = 16;
 
     private KelpPeerHeader() {}
 
-    /** Adds the header to every call. */
+    /** Returns an interceptor that adds the header to every call. */
     public static ClientInterceptor announced() {
         return announced(0);
     }
 
-    /** The same for a filer. @param store signature of the store with its names; 0 for none */
+    /**
+     * Like {@link #announced()}, but for a filer.
+     *
+     * @param store the signature of its metadata store, or 0 if none
+     */
     public static ClientInterceptor announced(int store) {
         Metadata headers = new Metadata();
         headers.put(HEADER, "1");
@@ -36,7 +40,7 @@ public final class KelpPeerHeader {
         return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 
-    /** Starts a call in a context in which its handler can use {@link #isCalling}. */
+    /** Starts a call in a context where its handler can use {@link #isKelpCaller}. */
     public static <Q, A> ServerCall.Listener<Q> begin(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> handler) {
         if (!headers.containsKey(HEADER)) return handler.startCall(call, headers);
@@ -52,12 +56,12 @@ public final class KelpPeerHeader {
         }
     }
 
-    /** True if the call that this thread handles comes from a process of Kelp. */
+    /** Returns whether the current call comes from a Kelp process. */
     public static boolean isCalling() {
         return Boolean.TRUE.equals(IS_KELP.get());
     }
 
-    /** Signature of the store with the names of the calling filer; 0 if it is no filer, or one of SeaweedFS. */
+    /** Returns the calling filer's metadata store signature, or 0 if the caller is not a Kelp filer. */
     public static int filerStore() {
         Integer store = FILER_STORE.get();
         return store == null ? 0 : store;

@@ -5,19 +5,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The memory that messages to all gRPC servers of a process share, so that no caller takes that of all others. The beginning of each
- * message is free: calls with small messages go on, however much the large ones take. Safe for all threads.
+ * The memory budget for inbound messages, shared by all gRPC servers in a process so that no caller can starve the
+ * others. The first bytes of each message are exempt, so calls with small messages proceed regardless of how much the
+ * large ones use. Thread-safe.
  */
 final class MessageMemory {
-    /** Of each message. */
+    /** Bytes per message that are exempt from the budget. */
     static final int FREE_BYTES = 16 << 10;
 
     private final long capacity;
     private final AtomicLong used = new AtomicLong();
-    /** Calls with a message that has passed the free part and is not complete. */
+    /** Calls with an incomplete message that has exceeded the exempt size. */
     private final Set<ReceivedMessages> arriving = ConcurrentHashMap.newKeySet();
 
-    /** @param capacity in bytes */
+    /**
+     * Creates a budget.
+     *
+     * @param capacity the limit in bytes
+     */
     MessageMemory(long capacity) {
         this.capacity = capacity;
     }
@@ -44,7 +49,9 @@ final class MessageMemory {
         arriving.remove(call);
     }
 
-    /** Refuses calls whose message arrives too slowly. Must run every {@link RpcLimits#SLOW_MESSAGE_CHECK_SECONDS}. */
+    /**
+     * Rejects calls whose message is arriving too slowly. Must run every {@link RpcLimits#SLOW_MESSAGE_CHECK_SECONDS}.
+     */
     void checkSlow() {
         arriving.forEach(ReceivedMessages::checkSlow);
     }

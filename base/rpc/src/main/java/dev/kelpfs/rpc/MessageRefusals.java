@@ -10,8 +10,8 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 
 /**
- * Lets {@link ReceivedMessages} end a call, also while its handler works: the handler gets no message any more, and what it sends is
- * dropped.
+ * Allows {@link ReceivedMessages} to abort a call even while its handler is running. The handler receives no further
+ * messages, and its output is dropped.
  */
 final class MessageRefusals implements ServerInterceptor {
     @Override
@@ -31,9 +31,8 @@ final class MessageRefusals implements ServerInterceptor {
         };
     }
 
-    /** A call itself is not safe for several threads. */
+    /** Synchronizes access, because a server call is not thread-safe. */
     private static final class RefusableCall<Q, A> extends SimpleForwardingServerCall<Q, A> implements ReceivedMessages.Refusal {
-        // Both are guarded by this.
         @GuardedBy("this")
         private boolean isRefused;
         @GuardedBy("this")

@@ -3,8 +3,8 @@ package dev.kelpfs.rpc;
 import io.grpc.Status;
 
 /**
- * The status with which a follower refuses calls that only the leader may answer: UNAVAILABLE with the text of
- * SeaweedFS, which tells clients to ask another master. Source: docs/protocol/master.md, Finding the leader.
+ * The status with which a follower rejects leader-only calls: UNAVAILABLE with SeaweedFS's message, which makes clients
+ * try another master. Source: docs/protocol/master.md, Finding the leader.
  */
 public final class NotLeader {
     private static final String MESSAGE = "raft.Server: Not current leader";
@@ -15,12 +15,12 @@ public final class NotLeader {
         return Status.UNAVAILABLE.withDescription(MESSAGE);
     }
 
-    /** The same status with a reason for people. */
+    /** Like {@link #status()}, but with a human-readable reason appended. */
     public static Status status(String reason) {
         return Status.UNAVAILABLE.withDescription(MESSAGE + ": " + reason);
     }
 
-    /** Whether a call failed because the master is not the leader. */
+    /** Returns whether a call failed because the master is not the leader. */
     public static boolean is(Status failure) {
         return SeaweedErrors.isNotLeader(String.valueOf(failure.getDescription()));
     }

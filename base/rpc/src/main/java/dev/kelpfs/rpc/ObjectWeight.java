@@ -7,8 +7,8 @@ import com.google.protobuf.WireFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates how much memory a message takes as objects, while its bytes are read: an empty part of a list has two bytes on the way, and a
- * hundred in memory. What is no valid message is left to the parser. For one thread.
+ * Estimates a message's heap footprint while its bytes are read: an empty list element takes two bytes on the wire but
+ * a hundred in memory. Invalid input is left for the parser to reject. Not thread-safe.
  *
  * <p>Source: https://protobuf.dev/programming-guides/encoding/.
  */
@@ -17,17 +17,17 @@ final class ObjectWeight {
     private static final int FIELD_BYTES = 8;
     private static final int TEXT_BYTES = 48;
     private static final int NUMBER_BYTES = 8;
-    /** What the message type does not have is kept in objects of its own. */
+    /** Cost of an unknown field, which is stored in separate objects. */
     private static final int UNKNOWN_BYTES = 128;
-    /** The parser refuses deeper messages. */
+    /** Maximum nesting depth; the parser rejects deeper messages. */
     private static final int DEEPEST = 101;
     private static final int NUMBER_BITS = 64;
 
-    /** What the next number is. */
+    /** The meaning of the next varint. */
     private enum Next { TAG, LENGTH, VALUE }
 
     private final Descriptor[] types = new Descriptor[DEEPEST];
-    /** Where the message at each depth ends. */
+    /** End offset of the message at each depth. */
     private final long[] ends = new long[DEEPEST];
     private int depth;
     private long position;
@@ -48,7 +48,7 @@ final class ObjectWeight {
         return MESSAGE_BYTES + (long) FIELD_BYTES * type.getFields().size();
     }
 
-    /** Of everything that was read until now, in bytes. */
+    /** Returns the estimated footprint of everything read so far, in bytes. */
     long bytes() {
         return weight;
     }
@@ -84,7 +84,7 @@ final class ObjectWeight {
             case TAG -> begin((int) value);
             case LENGTH -> {
                 next = Next.TAG;
-                // The parser ignores the upper half, too, and refuses what is negative.
+                // The parser also ignores the upper 32 bits, and rejects negative lengths.
                 content(Math.max(0, (int) value));
             }
             case VALUE -> next = Next.TAG;
@@ -105,7 +105,7 @@ final class ObjectWeight {
         }
     }
 
-    /** Whether the parser takes it for this field; it keeps others as unknown ones. */
+    /** Returns whether the parser accepts this wire type for the field; otherwise it is kept as an unknown field. */
     private static boolean hasForm(FieldDescriptor field, int form) {
         return form == field.getLiteType().getWireType() || (field.isPackable() && form == WireFormat.WIRETYPE_LENGTH_DELIMITED);
     }
@@ -119,7 +119,7 @@ final class ObjectWeight {
             return;
         }
         boolean isText = field == null || field.getJavaType() == JavaType.STRING || field.getJavaType() == JavaType.BYTE_STRING;
-        // Numbers of a list stand one after the other; the smallest have one byte.
+        // Packed numbers are stored back to back, and each takes at least one byte.
         weight += isText ? TEXT_BYTES + length : NUMBER_BYTES * length;
         skipped = length;
     }

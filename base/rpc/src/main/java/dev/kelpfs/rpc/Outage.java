@@ -5,11 +5,12 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long servers have not answered, over all requests to them. A server whose own clients wait uses it to fail soon: the first requests
- * of an outage are tried again for a while, and later ones do not begin to wait anew. Safe for all threads.
+ * Tracks how long a set of servers has been unreachable, across all requests. A server with waiting clients uses it to
+ * fail fast: the first requests in an outage are retried for a while, but later ones do not restart the wait.
+ * Thread-safe.
  */
 public final class Outage {
-    /** After such a pause nobody knows whether the servers were away all the time. */
+    /** After this long without an attempt, the outage can no longer be assumed to have been continuous. */
     private static final Duration FORGOTTEN = Duration.ofSeconds(30);
 
     private record Period(long startNanos, long latestNanos) {}
@@ -21,16 +22,20 @@ public final class Outage {
         this.ticker = ticker;
     }
 
-    /** A server has answered, whatever it said. */
+    /** Ends the outage. Called when a server sends any response. */
     public void end() {
-        // Looked at first, so that the answers of servers that are well do not wait for each other.
+        // Check without the lock first, so that responses from healthy servers do not contend.
         if (period == null) return;
         synchronized (this) {
             period = null;
         }
     }
 
-    /** All servers were tried once more, in vain. @return for how long that has been so */
+    /**
+     * Records another failed attempt on all servers.
+     *
+     * @return the duration of the outage so far
+     */
     public synchronized Duration lasts() {
         long now = ticker.nanos();
         Period known = period;

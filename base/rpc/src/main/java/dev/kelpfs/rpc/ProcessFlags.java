@@ -13,10 +13,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The flags that a process of servers was started with, without secrets. Each of its servers tells them to administrators.
+ * The flags that a server process was started with, excluding secrets. Each server in the process reports them to
+ * administrators.
  *
- * @param process tells one process from others
- * @param command as in {@code server}; empty if another program has started the servers
+ * @param process a unique process identifier
+ * @param command the command, such as {@code server}; empty if the servers are embedded in another application
  */
 public record ProcessFlags(String process, String version, String command, List<Value> values) {
     public static final ProcessFlags NONE = new ProcessFlags("", "", "", List.of());
@@ -29,8 +30,10 @@ public record ProcessFlags(String process, String version, String command, List<
     }
 
     /**
-     * @param usual the default
-     * @param origin where the value came from, for people
+     * The value of one flag.
+     *
+     * @param defaultValue the flag's default
+     * @param origin a human-readable description of where the value came from
      */
     public record Value(String name, String value, String usual, String origin) {
         public boolean isChanged() {
@@ -38,16 +41,16 @@ public record ProcessFlags(String process, String version, String command, List<
         }
     }
 
-    /** The gRPC service that tells them. */
+    /** Returns the gRPC service that reports the flags. */
     public ServerServiceDefinition service() {
         return METHOD.answeredBy(this::text);
     }
 
     /**
-     * Asks a server.
+     * Fetches the flags from a server.
      *
-     * @throws io.grpc.StatusRuntimeException if it does not answer in time, or is one of SeaweedFS
-     * @throws IllegalArgumentException if the answer cannot be read
+     * @throws io.grpc.StatusRuntimeException if the call times out, or the peer is a SeaweedFS server
+     * @throws IllegalArgumentException if the response cannot be parsed
      */
     public static ProcessFlags ask(ManagedChannel server, Duration longest) {
         return parse(METHOD.ask(server, longest));

@@ -9,15 +9,15 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the bytes of the messages of one call while they arrive, and refuses the call with {@code RESOURCE_EXHAUSTED} when a message is
- * larger than its method allows, finds no memory or arrives too slowly. A message has its memory until the next one of the call begins, or
- * the call ends. Safe for all threads.
+ * Accounts for a call's inbound message bytes as they arrive, and rejects the call with {@code RESOURCE_EXHAUSTED} if a
+ * message exceeds its method's limit, does not fit in the memory budget, or arrives too slowly. A message holds its
+ * memory until the call's next message starts or the call ends. Thread-safe.
  */
 final class ReceivedMessages extends ServerStreamTracer {
     private static final Context.Key<ReceivedMessages> CURRENT = Context.key("kelp-received-messages");
     private static final int MEBIBYTE = 1 << 20;
 
-    /** Ends the call. */
+    /** Aborts the call. */
     interface Refusal {
         void refuse(Status reason);
     }
@@ -25,10 +25,10 @@ final class ReceivedMessages extends ServerStreamTracer {
     private final MessageMemory memory;
     private final String method;
     private final int maxBytes;
-    /** Whether the call has one message. If another one comes, both are kept until the call ends. */
+    /** True if the client sends a single message. If a second one arrives anyway, both are held until the call ends. */
     private volatile boolean hasOne;
 
-    // Of the present message; guarded by this.
+    // State of the current message.
     @GuardedBy("this")
     private long wireBytes;
     @GuardedBy("this")
@@ -51,7 +51,11 @@ final class ReceivedMessages extends ServerStreamTracer {
         this.maxBytes = maxBytes;
     }
 
-    /** @param maxBytes the largest message of a method, by its full name */
+    /**
+     * Returns the tracer factory.
+     *
+     * @param maxBytes returns the maximum message size for a full method name
+     */
     static Factory factory(MessageMemory memory, ToIntFunction<String> maxBytes) {
         return new Factory() {
             @Override
@@ -61,7 +65,7 @@ final class ReceivedMessages extends ServerStreamTracer {
         };
     }
 
-    /** Those of the call that an interceptor sees. */
+    /** Returns the tracer of the call being intercepted. */
     static ReceivedMessages current() {
         return CURRENT.get();
     }
@@ -71,7 +75,7 @@ final class ReceivedMessages extends ServerStreamTracer {
         return context.withValue(CURRENT, this);
     }
 
-    /** Says how the call is refused; at once if it is too late already. */
+    /** Registers the callback that rejects the call, invoking it immediately if the call has already been rejected. */
     void refuseBy(Refusal refusal) {
         Status early;
         synchronized (this) {
@@ -105,7 +109,7 @@ final class ReceivedMessages extends ServerStreamTracer {
         if (reason != null) refuse(reason);
     }
 
-    /** Compressed messages are expanded while they are read; an exception ends that. */
+    /** Accounts for a compressed message as it is inflated; throwing aborts the read. */
     @Override
     public void inboundUncompressedSize(long bytes) {
         Status reason;
@@ -119,9 +123,9 @@ final class ReceivedMessages extends ServerStreamTracer {
     }
 
     /**
-     * Counts what a message takes as objects, while it is read; an exception ends that.
+     * Accounts for a message's heap footprint as it is parsed; throwing aborts the read.
      *
-     * @param bytes of all that was read until now
+     * @param bytes the total footprint so far
      */
     void inboundObjects(long bytes) {
         Status reason;

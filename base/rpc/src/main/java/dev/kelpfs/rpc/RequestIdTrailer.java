@@ -9,7 +9,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import java.util.function.Supplier;
 
-/** Returns the request id of a unary call in its trailer, or a new id if it has none, as SeaweedFS does. */
+/** Echoes a unary call's request id in the trailer, or generates one if it has none, as SeaweedFS does. */
 final class RequestIdTrailer implements ServerInterceptor {
     static final Metadata.Key<String> REQUEST_ID = Metadata.Key.of("x-amz-request-id", Metadata.ASCII_STRING_MARSHALLER);
 

@@ -11,16 +11,16 @@ import io.grpc.Status;
 import java.util.function.Consumer;
 
 /**
- * Lets service methods add entries to the trailer of their response, which generated code does not offer. Peers ignore
- * entries that they do not know.
+ * Lets service methods add entries to their response trailer, which the generated code does not support. Peers ignore
+ * unknown entries.
  */
 public final class ResponseTrailers implements ServerInterceptor {
     private static final Context.Key<Metadata> CURRENT = Context.key("kelp-response-trailers");
 
     /**
-     * The trailer of the call that runs on this thread. Entries may be added by any one thread until the call is completed.
+     * Returns the trailer of the current call. Any single thread may add entries until the call completes.
      *
-     * @throws IllegalStateException outside a call of a server with this interceptor
+     * @throws IllegalStateException if there is no current call on a server with this interceptor
      */
     public static Metadata current() {
         Metadata trailers = CURRENT.get();
@@ -28,7 +28,9 @@ public final class ResponseTrailers implements ServerInterceptor {
         return trailers;
     }
 
-    /** Passes {@link #current} to the action; does nothing on a thread that is not running a call with this interceptor. */
+    /**
+     * Passes {@link #current} to the action; does nothing on a thread that is not running a call with this interceptor.
+     */
     public static void ifInCall(Consumer<Metadata> action) {
         Metadata trailers = CURRENT.get();
         if (trailers != null) action.accept(trailers);

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Channels to other servers, one for each gRPC address, created at the first use and shared by all callers. A channel
- * that is unused for half an hour closes its connection and opens it again when needed. Safe for all threads.
+ * Channels to other servers, one per gRPC address, created on first use and shared by all callers. A channel that is
+ * idle for 30 minutes closes its connection and reconnects on demand. Thread-safe.
  */
 public final class RpcChannels implements AutoCloseable {
     private static final int IDLE_MINUTES = 30;
@@ -25,17 +25,21 @@ public final class RpcChannels implements AutoCloseable {
     private final Function<ServerAddress, ManagedChannel> opener;
     private final Map<String, ManagedChannel> byAddress = new ConcurrentHashMap<>();
 
-    /** Channels over the network, in plain text. @param runtime owned by the caller */
+    /**
+     * Creates plaintext network channels.
+     *
+     * @param runtime the runtime, owned by the caller
+     */
     public RpcChannels(RpcRuntime runtime) {
         this(runtime, Optional.empty());
     }
 
-    /** The same over TLS; plain text if empty. */
+    /** Creates channels that use TLS, or plaintext if {@code tls} is empty. */
     public RpcChannels(RpcRuntime runtime, Optional<Tls> tls) {
         this(runtime, tls, new ClusterKey(""));
     }
 
-    /** The same for a protected cluster. */
+    /** Creates channels for a secured cluster. */
     public RpcChannels(RpcRuntime runtime, ClientTls access) {
         this(runtime, access.grpc(), access.key());
     }
@@ -44,15 +48,20 @@ public final class RpcChannels implements AutoCloseable {
         this(opener(runtime, tls.map(GrpcCredentials::ofClient), CallToken.signedBy(key)));
     }
 
-    /** @param opener creates a channel to the gRPC port of a server; must not connect yet */
+    /**
+     * Creates channels with a custom opener.
+     *
+     * @param opener creates a channel to a server's gRPC port; must not connect yet
+     */
     public RpcChannels(Function<ServerAddress, ManagedChannel> opener) {
         this.opener = opener;
     }
 
     /**
-     * The channel to the gRPC port of a server, for a call that begins now. If its last connection failed, this is a new one: the call
-     * connects at once and waits for that, so it reaches a server that is back. A channel whose back-off is reset connects at once, too,
-     * but its calls fail until it has. The old channel is shut down, so nobody keeps one of these for later calls, or closes it.
+     * Returns a channel to a server's gRPC port, for a call that starts now. If the last connection attempt failed, the
+     * channel is replaced, so that the call connects immediately, waits for the result, and reaches a server that has
+     * recovered. Resetting the backoff would also reconnect immediately, but calls would fail in the meantime. Replaced
+     * channels are shut down, so callers must not keep or close the returned channel.
      */
     public ManagedChannel to(ServerAddress server) {
         ManagedChannel channel = current(server);
@@ -61,14 +70,17 @@ public final class RpcChannels implements AutoCloseable {
         return current(server);
     }
 
-    /** The channel that calls to a server use now, whatever its state, for those who watch the connection. The caller does not close it. */
+    /**
+     * Returns the current channel to a server regardless of its state, for monitoring the connection. The caller must
+     * not close it.
+     */
     public ManagedChannel current(ServerAddress server) {
         return byAddress.computeIfAbsent(server.grpc(), address -> opener.apply(server));
     }
 
     /**
-     * Removes the channel of a server, so that the next call opens a new one and does not wait for the back-off of a
-     * failed connection. Running calls on the old channel continue.
+     * Evicts a server's channel, so that the next call opens a new one instead of waiting out the reconnect backoff.
+     * In-flight calls on the old channel continue.
      */
     public void forget(ServerAddress server) {
         ManagedChannel old = byAddress.remove(server.grpc());
@@ -91,7 +103,7 @@ public final class RpcChannels implements AutoCloseable {
         };
     }
 
-    /** The target of a channel for an address, {@code host:port}. The brackets of IPv6 addresses must be escaped in the path of a URI. */
+    /** Returns the channel target for a {@code host:port} address. IPv6 brackets must be escaped in a URI path. */
     private static String target(String address) {
         return "dns:///" + address.replace("[", "%5B").replace("]", "%5D");
     }

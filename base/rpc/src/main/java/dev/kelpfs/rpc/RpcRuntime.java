@@ -18,8 +18,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads for all gRPC of one process: a few event loops for network I/O, and an executor that runs handlers and
- * callbacks. Created once per process, closed after the last server and channel. Safe for all threads.
+ * The threads for all gRPC in a process: a few event loops for network I/O, and an executor for handlers and callbacks.
+ * Create one per process and close it after the last server and channel. Thread-safe.
  */
 public final class RpcRuntime implements AutoCloseable {
     private static final int IDLE_SECONDS = 60;
@@ -28,8 +28,9 @@ public final class RpcRuntime implements AutoCloseable {
     private final boolean epoll;
     private final Executor handlers;
     /**
-     * For handlers that compute for long. On virtual threads, which take turns only when they wait, many of them would delay all other
-     * calls. These threads share the processors with others, and leave half of them free. Each call has one task in the queue at most.
+     * Pool for CPU-bound handlers. Virtual threads yield only when they block, so many such handlers would delay all
+     * other calls. These platform threads are time-sliced and use at most half of the CPUs. Each call has at most one
+     * queued task.
      */
     private final ThreadPoolExecutor heavyHandlers;
     private final MessageMemory messages;
@@ -47,15 +48,21 @@ public final class RpcRuntime implements AutoCloseable {
     }
 
     /**
-     * @param loopThreads event loop threads, at least 1
-     * @param handlers runs everything that may block; on a server, each task on its own virtual thread; never on the
-     *     calling thread
+     * Starts a runtime.
+     *
+     * @param loopThreads number of event loop threads, at least 1
+     * @param handlers runs all work that may block, never on the calling thread; servers use one virtual thread per
+     *     task
      */
     public static RpcRuntime start(int loopThreads, Executor handlers) {
         return start(loopThreads, handlers, Runtime.getRuntime().maxMemory() / RpcLimits.MESSAGES_SHARE_OF_HEAP);
     }
 
-    /** @param messageBytes for the messages to all servers together */
+    /**
+     * Starts a runtime with an explicit memory budget.
+     *
+     * @param messageBytes total memory for inbound messages across all servers
+     */
     static RpcRuntime start(int loopThreads, Executor handlers, long messageBytes) {
         boolean epoll = Epoll.isAvailable();
         DefaultThreadFactory threads = new DefaultThreadFactory("kelp-rpc", true);
@@ -65,8 +72,8 @@ public final class RpcRuntime implements AutoCloseable {
     }
 
     /**
-     * Another runtime with the same executor and an event loop of its own, for messages that must not wait behind those of thousands of
-     * connections. The caller closes it.
+     * Creates a runtime with the same executor and a dedicated event loop, for messages that must not queue behind
+     * thousands of other connections. The caller must close it.
      */
     public RpcRuntime withOwnLoop() {
         return start(1, handlers);
@@ -92,7 +99,7 @@ public final class RpcRuntime implements AutoCloseable {
         return heavyHandlers;
     }
 
-    /** For servers, which share it. */
+    /** Returns the message memory shared by all servers. */
     synchronized MessageMemory messages() {
         if (!isServing) {
             int seconds = RpcLimits.SLOW_MESSAGE_CHECK_SECONDS;
@@ -102,7 +109,7 @@ public final class RpcRuntime implements AutoCloseable {
         return messages;
     }
 
-    /** Stops the event loops; closes connections that are still open. */
+    /** Stops the event loops and closes any open connections. */
     @Override
     public void close() {
         loops.shutdownGracefully(0, 2, TimeUnit.SECONDS);

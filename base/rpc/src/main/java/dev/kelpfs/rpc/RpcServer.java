@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running gRPC server. Handlers run on the runtime's executor, except those declared non-blocking. The trailer of
- * every unary response has the caller's {@code x-amz-request-id}, or a new one. Safe for all threads.
+ * A running gRPC server. Handlers run on the runtime's executor unless declared non-blocking. The trailer of every
+ * unary response carries the caller's {@code x-amz-request-id}, or a new one. Thread-safe.
  */
 public final class RpcServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RpcServer.class);
@@ -35,10 +35,10 @@ public final class RpcServer implements AutoCloseable {
     }
 
     /**
-     * Listens on all addresses of the options, or fails.
+     * Starts a server that listens on all configured addresses.
      *
-     * @param requestIds creates an id for a call without one
-     * @throws IOException if an address cannot be bound; the message names it
+     * @param requestIds generates an id for calls that have none
+     * @throws IOException if an address cannot be bound; the message includes the address
      */
     public static RpcServer start(
             RpcRuntime runtime, RpcServerOptions options, List<? extends BindableService> services, Supplier<String> requestIds)
@@ -75,18 +75,18 @@ public final class RpcServer implements AutoCloseable {
         return requested.getPort() == 0 && port != 0 ? new InetSocketAddress(requested.getAddress(), port) : requested;
     }
 
-    /** The port it listens on, also when the options said 0. */
+    /** Returns the bound port, even if the options specified 0. */
     public int port() {
         return servers.get(0).getPort();
     }
 
-    /** Accepts no new calls, waits up to five seconds for running ones, then cancels them. */
+    /** Stops accepting calls, waits up to five seconds for in-flight calls, then cancels them. */
     @Override
     public void close() {
         close(STOP_TIME);
     }
 
-    /** The same with a shorter time for running calls. */
+    /** Like {@link #close()}, but with a shorter grace period. */
     public void close(Duration atMost) {
         servers.forEach(Server::shutdown);
         long millis = Math.min(atMost.toMillis(), STOP_TIME.toMillis());
@@ -97,7 +97,7 @@ public final class RpcServer implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
             server.shutdownNow();
-            // Calls at the other addresses had the same time.
+            // Calls on the other addresses have already had the same grace period.
             millis = 0;
         }
     }
@@ -109,8 +109,7 @@ public final class RpcServer implements AutoCloseable {
                 .bossEventLoopGroup(runtime.loops())
                 .workerEventLoopGroup(runtime.loops())
                 .channelFactory(connections.counting(runtime::newServerChannel))
-                // Finding the method is cheap and runs on the event loop; the supplier below then chooses the executor
-                // of the call.
+                // Method lookup is cheap and runs on the event loop; the supplier below then picks the call's executor.
                 .directExecutor()
                 .callExecutor(new ByMethod(options, runtime))
                 .maxInboundMessageSize(RpcLimits.MAX_MESSAGE_BYTES)
@@ -125,7 +124,7 @@ public final class RpcServer implements AutoCloseable {
                 .permitKeepAliveWithoutCalls(true)
                 .addStreamTracerFactory(ReceivedMessages.factory(runtime.messages(), options.maxMessageBytes()))
                 .intercept(new RequestIdTrailer(requestIds));
-        // The one that was added last is called first.
+        // Interceptors run in reverse order of registration.
         options.interceptor().ifPresent(builder::intercept);
         builder.intercept(new MessageRefusals());
         builder.intercept(connections);
@@ -152,7 +151,10 @@ public final class RpcServer implements AutoCloseable {
         return named;
     }
 
-    /** Runs non-blocking methods on the event loop, heavy ones on their own threads, all others on the executor for handlers. */
+    /**
+     * Runs non-blocking methods on the event loop, heavy methods on their dedicated pool, and all others on the handler
+     * executor.
+     */
     private record ByMethod(RpcServerOptions options, RpcRuntime runtime) implements ServerCallExecutorSupplier {
         @Override
         public <Q, A> Executor getExecutor(ServerCall<Q, A> call, Metadata metadata) {

@@ -9,18 +9,18 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /**
- * Options of a gRPC server.
+ * gRPC server options.
  *
- * @param addresses where to listen; with port 0 in the first, all use the port that the system gives it
- * @param additionalAddresses optional addresses: if one is taken, the server logs that and starts without it; port 0 as above
- * @param nonBlockingMethods full names such as {@code master_pb.Seaweed/Assign} whose handlers never wait for
- *     anything; they run on the event loop
- * @param heavyMethods full names of methods whose handlers need much processor time; they run on threads of their own, see
- *     {@link RpcRuntime}
- * @param tls empty for plain text
- * @param interceptor sees every call first
- * @param maxMessageBytes the largest message of a method, by its full name
- * @param maxConnections at the same time; one address gets three quarters of them at most
+ * @param addresses the addresses to listen on; if the first has port 0, all use the port assigned to it
+ * @param additionalAddresses optional addresses; if one is in use, the server logs it and starts without it. Port 0
+ *     works as above
+ * @param nonBlockingMethods full names, such as {@code master_pb.Seaweed/Assign}, of methods whose handlers never
+ *     block; they run on the event loop
+ * @param heavyMethods full names of CPU-bound methods; they run on dedicated threads, see {@link RpcRuntime}
+ * @param tls the TLS settings, or empty for plaintext
+ * @param interceptor intercepts every call first
+ * @param maxMessageBytes returns the maximum message size for a full method name
+ * @param maxConnections maximum number of concurrent connections, at most three quarters of them from one address
  */
 public record RpcServerOptions(
         List<InetSocketAddress> addresses, List<InetSocketAddress> additionalAddresses, Set<String> nonBlockingMethods,
@@ -39,13 +39,13 @@ public record RpcServerOptions(
                 method -> RpcLimits.MAX_MESSAGE_BYTES, RpcLimits.MAX_CONNECTIONS);
     }
 
-    /** The same options with methods whose handlers run on the event loop. */
+    /** Returns a copy with the given methods running on the event loop. */
     public RpcServerOptions withNonBlocking(Set<String> methods) {
         return new RpcServerOptions(addresses, additionalAddresses, methods, heavyMethods, tls, interceptor, maxMessageBytes,
                 maxConnections);
     }
 
-    /** The same options with methods whose handlers need much processor time. */
+    /** Returns a copy with the given methods marked as CPU-bound. */
     public RpcServerOptions withHeavy(Set<String> methods) {
         return new RpcServerOptions(addresses, additionalAddresses, nonBlockingMethods, methods, tls, interceptor, maxMessageBytes,
                 maxConnections);
@@ -61,14 +61,14 @@ public record RpcServerOptions(
                 maxConnections);
     }
 
-    /** The same options with an interceptor that sees every call first. */
+    /** Returns a copy with an interceptor that sees every call first. */
     public RpcServerOptions withInterceptor(ServerInterceptor first) {
         return new RpcServerOptions(addresses, additionalAddresses, nonBlockingMethods, heavyMethods, tls, Optional.of(first),
                 maxMessageBytes,
                 maxConnections);
     }
 
-    /** The same options with a limit for the messages of each method. */
+    /** Returns a copy with per-method message size limits. */
     public RpcServerOptions withMaxMessageBytes(ToIntFunction<String> changed) {
         return new RpcServerOptions(addresses, additionalAddresses, nonBlockingMethods, heavyMethods, tls, interceptor, changed,
                 maxConnections);

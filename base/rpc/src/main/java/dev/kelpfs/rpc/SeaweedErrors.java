@@ -6,10 +6,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Classifies the error messages of the SeaweedFS protocol, which has no error codes. This is the only class that parses them.
+ * Classifies the error messages of the SeaweedFS protocol, which has no error codes. This is the only class that parses
+ * them.
  *
- * <p>A message is a chain of clauses separated by {@code ": "}, and each pattern is anchored to a clause. A path never takes part in a
- * match: the paths of the request are masked, and the text from any other path onwards is ignored, because its end is unknown.
+ * <p>A message is a chain of clauses separated by {@code ": "}, and each pattern is anchored to a clause. A path never
+ * takes part in a match: the paths of the request are masked, and the text from any other path onwards is ignored,
+ * because its end is unknown.
  *
  * <p>Source: docs/protocol/filer.md, gRPC errors.
  */
@@ -43,15 +45,18 @@ public final class SeaweedErrors {
     }
 
     /**
-     * Returns whether the error of one entry in a {@code LookupVolume} response means that the volume does not exist, as opposed to
-     * being unavailable. The entries of one response fail independently, so a trailer cannot describe them, and Kelp masters use
-     * SeaweedFS's wording too.
+     * Returns whether the error of one entry in a {@code LookupVolume} response means that the volume does not exist,
+     * as opposed to being unavailable. The entries of one response fail independently, so a trailer cannot describe
+     * them, and Kelp masters use SeaweedFS's wording too.
      */
     public static boolean isUnknownVolume(String lookupError) {
         return classify(lookupError, List.of()) == ErrorCode.VOLUME_NOT_FOUND;
     }
 
-    /** Returns whether a master rejected a call because it is not the leader. SeaweedFS clients match this text, so Kelp sends it too. */
+    /**
+     * Returns whether a master rejected a call because it is not the leader. SeaweedFS clients match this text, so Kelp
+     * sends it too.
+     */
     static boolean isNotLeader(String message) {
         return NOT_LEADER.matcher(message).find();
     }

@@ -9,15 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One gRPC service whose methods are implemented by several classes, one for each subject. A call goes to the class
- * that overrides the method; a method that none overrides answers UNIMPLEMENTED.
+ * A gRPC service whose methods are split by topic across several classes. Each call goes to the class that overrides
+ * its method; methods that no class overrides return UNIMPLEMENTED.
  */
 public final class SplitService implements BindableService {
     private final ServerServiceDefinition definition;
 
     /**
-     * @param parts subclasses of the generated base class of one service, at least one
-     * @throws IllegalArgumentException if two of them override the same method, or they are of different services
+     * Combines the parts into one service.
+     *
+     * @param parts one or more subclasses of a service's generated base class
+     * @throws IllegalArgumentException if two parts override the same method, or they belong to different services
      */
     public SplitService(List<? extends BindableService> parts) {
         List<ServerServiceDefinition> bound = new ArrayList<>();
@@ -33,7 +35,7 @@ public final class SplitService implements BindableService {
         definition = whole.build();
     }
 
-    /** Index of the class that implements a method; 0 if none does. */
+    /** Returns the index of the part that implements a method, or 0 if none does. */
     private static int owner(List<? extends BindableService> parts, MethodDescriptor<?, ?> method) {
         int owner = -1;
         for (int i = 0; i < parts.size(); i++) {
@@ -46,7 +48,10 @@ public final class SplitService implements BindableService {
         return Math.max(owner, 0);
     }
 
-    /** Generated base classes inherit all methods from an interface, so a class that declares a method implements it. */
+    /**
+     * Returns whether a class implements a method. Generated base classes inherit every method from an interface, so
+     * any declaration in a class is an implementation.
+     */
     private static boolean overrides(Class<?> part, String rpc) {
         String name = Character.toLowerCase(rpc.charAt(0)) + rpc.substring(1);
         for (Method method : part.getMethods()) {

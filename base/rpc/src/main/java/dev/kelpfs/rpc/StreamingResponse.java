@@ -7,9 +7,9 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Sends the response of a streaming call with flow control: the sender waits until the network has accepted earlier
- * messages, so that a slow client costs no memory. One thread sends, and it must not be the one that runs the service
- * method, because that thread also runs the callback that wakes the sender.
+ * Sends a streaming response with flow control: the sender blocks until the network has accepted earlier messages, so a
+ * slow client uses no extra memory. A single thread sends. It must not be the service method's thread, which also runs
+ * the callback that wakes the sender.
  */
 public final class StreamingResponse<T> {
     private static final long TIMEOUT_MINUTES = 5;
@@ -18,7 +18,7 @@ public final class StreamingResponse<T> {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
-    /** Must be created inside the service method. */
+    /** Creates the sender. Must be called inside the service method. */
     public StreamingResponse(StreamObserver<T> out) {
         this.call = (ServerCallStreamObserver<T>) out;
         call.setOnReadyHandler(this::wake);
@@ -34,22 +34,25 @@ public final class StreamingResponse<T> {
         }
     }
 
-    /** True if the client has disconnected or cancelled the call. */
+    /** Returns whether the client has disconnected or cancelled the call. */
     public boolean isCancelled() {
         return call.isCancelled();
     }
 
     /**
-     * Waits for room and sends a message. Its bytes may be reused when this returns.
+     * Blocks until the stream is writable, then sends a message. Its bytes may be reused once this returns.
      *
-     * @throws ClientGoneException if the client has disconnected, or has read nothing for five minutes
+     * @throws ClientGoneException if the client has disconnected or has read nothing for five minutes
      */
     public void send(T message) throws ClientGoneException {
         awaitWritable();
         call.onNext(message);
     }
 
-    /** Sends a message if there is room now, else drops it; for messages whose content the next one repeats. */
+    /**
+     * Sends a message if the stream is writable, and drops it otherwise. Intended for messages that the next one
+     * supersedes.
+     */
     public void offer(T message) {
         if (call.isReady()) call.onNext(message);
     }

@@ -17,12 +17,16 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** A gRPC method that answers with a text, for modules without protocol messages. */
+/** A gRPC method that returns plain text, for modules without protobuf messages. */
 public final class TextMethod {
     private final String service;
     private final MethodDescriptor<String, String> method;
 
-    /** @param service as in {@code kelp_pb.Requests} */
+    /**
+     * Defines a method.
+     *
+     * @param service the service name, such as {@code kelp_pb.Requests}
+     */
     public TextMethod(String service, String name) {
         this.service = service;
         this.method = MethodDescriptor.newBuilder(new Text(), new Text())
@@ -45,7 +49,11 @@ public final class TextMethod {
         }
     }
 
-    /** A service with only this method. @param answer must be quick */
+    /**
+     * Returns a service with only this method.
+     *
+     * @param response supplies the response; must be fast
+     */
     public ServerServiceDefinition answeredBy(Supplier<String> answer) {
         return ServerServiceDefinition.builder(service).addMethod(method, ServerCalls.asyncUnaryCall((nothing, observer) -> {
             observer.onNext(answer.get());
@@ -53,7 +61,11 @@ public final class TextMethod {
         })).build();
     }
 
-    /** @throws io.grpc.StatusRuntimeException if the server does not answer in time, or does not know the method */
+    /**
+     * Calls the method.
+     *
+     * @throws io.grpc.StatusRuntimeException if the call times out or the server does not support the method
+     */
     public String ask(ManagedChannel server, Duration longest) {
         return ClientCalls.blockingUnaryCall(
                 server, method, CallOptions.DEFAULT.withDeadlineAfter(longest.toMillis(), TimeUnit.MILLISECONDS), "");

@@ -18,26 +18,37 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls a unary method over streams that stay open, one request at a time on each. The server must have it in its {@link UnaryStreams}.
- * Safe for all threads; every call blocks.
+ * Calls a unary method over pooled long-lived streams, each carrying one request at a time. The server must expose the
+ * method through {@link UnaryStreams}. Thread-safe; every call blocks.
  */
 public final class UnaryStreamPool<Q, A> {
-    /** Send larger requests as usual calls: a server keeps the memory of a message until the next one of its stream comes. */
+    /**
+     * Maximum request size. Send larger requests as regular calls, because a server holds a message's memory until the
+     * stream's next message arrives.
+     */
     public static final int MAX_REQUEST_BYTES = MessageMemory.FREE_BYTES / 2;
-    /** More than these end after their response. */
+    /** Maximum number of idle streams; excess streams are closed after their response. */
     private static final int MAX_IDLE = 16;
-    /** A server that stops ends streams that begin just then. */
+    /** Maximum number of new streams per call. A server that is shutting down closes streams as they are opened. */
     private static final int MAX_NEW_STREAMS = 3;
 
     private final MethodDescriptor<Q, A> method;
     private final BlockingDeque<Stream<Q, A>> idle = new LinkedBlockingDeque<>(MAX_IDLE);
 
-    /** @param unary the usual form of the method */
+    /**
+     * Creates a pool.
+     *
+     * @param unary the unary form of the method
+     */
     public UnaryStreamPool(MethodDescriptor<Q, A> unary) {
         this.method = UnaryStreams.method(unary);
     }
 
-    /** @throws StatusRuntimeException as from a usual call */
+    /**
+     * Sends a request and blocks for the response.
+     *
+     * @throws StatusRuntimeException as for a regular call
+     */
     public A call(Channel server, Q request, long longestNanos) {
         for (int begun = 0; ; ) {
             Stream<Q, A> known = idle.pollFirst();
@@ -49,7 +60,8 @@ public final class UnaryStreamPool<Q, A> {
                 if (!idle.offerFirst(stream)) stream.close();
                 return response.get();
             }
-            // It has ended before the request, as all do when a server stops. The next one shows whether the server can be reached.
+            // The stream closed before processing the request, as all do on server shutdown. The next one shows whether
+            // the server is reachable.
             if (isNew && (stream.hasFailed() || ++begun == MAX_NEW_STREAMS)) throw stream.end().asRuntimeException();
         }
     }
@@ -57,7 +69,7 @@ public final class UnaryStreamPool<Q, A> {
     private static final class Stream<Q, A> extends ClientCall.Listener<A> {
         private final Channel server;
         private final ClientCall<Q, A> call;
-        /** Of the request that waits; guarded by this, as the next. */
+        /** The pending request's response. This field and the next are guarded by {@code this}. */
         @GuardedBy("this")
         private @Nullable CompletableFuture<Optional<A>> response;
         @GuardedBy("this")
@@ -65,13 +77,17 @@ public final class UnaryStreamPool<Q, A> {
 
         Stream(Channel server, MethodDescriptor<Q, A> method) {
             this.server = server;
-            // The responses are only handed over, which the event loop can do.
+            // Responses are only handed off, which is safe on the event loop.
             this.call = server.newCall(method, CallOptions.DEFAULT.withExecutor(Runnable::run));
             call.start(this, new Metadata());
             call.request(1);
         }
 
-        /** @return empty if the stream has ended without touching the request */
+        /**
+         * Sends a request and blocks for the response.
+         *
+         * @return empty if the stream closed without processing the request
+         */
         Optional<A> call(Q request, long longestNanos) {
             CompletableFuture<Optional<A>> waiting = new CompletableFuture<>();
             synchronized (this) {
@@ -123,7 +139,7 @@ public final class UnaryStreamPool<Q, A> {
             return end != null && !end.isOk();
         }
 
-        /** Why it has ended. */
+        /** Returns the status with which the stream closed. */
         synchronized Status end() {
             return end == null || end.isOk() ? Status.UNAVAILABLE.withDescription("the server keeps closing streams without responding") : end;
         }

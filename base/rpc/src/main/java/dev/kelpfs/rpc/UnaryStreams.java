@@ -12,11 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Serves unary methods as streams, too: the client sends the next request when it has the response to the last one. For clients with
- * thousands of small requests a second, where the beginning and the end of a call cost as much as its work.
+ * Additionally serves unary methods over streams, on which the client sends each request after receiving the previous
+ * response. Intended for clients that send thousands of small requests per second, where call setup and teardown cost
+ * as much as the work itself.
  *
- * <p>The server may end a stream instead of a response. Then the request had no effect, and the client sends it over a new one. An error
- * ends the stream, too. Safe for all threads. Clients use {@link UnaryStreamPool}.
+ * <p>The server may close a stream instead of responding. In that case the request had no effect, and the client
+ * resends it on a new stream. An error also closes the stream. Clients use {@link UnaryStreamPool}. Thread-safe.
  */
 public final class UnaryStreams implements AutoCloseable {
     private final Set<Stream<?, ?>> open = ConcurrentHashMap.newKeySet();
@@ -24,13 +25,17 @@ public final class UnaryStreams implements AutoCloseable {
 
     private enum State { IDLE, BUSY, OVER }
 
-    /** The stream of a unary method, in a service whose name has {@code Streams} at its end. */
+    /** Returns the streaming form of a unary method, in a service whose name has the suffix {@code Streams}. */
     static <Q, A> MethodDescriptor<Q, A> method(MethodDescriptor<Q, A> unary) {
         return unary.toBuilder().setType(MethodType.BIDI_STREAMING)
                 .setFullMethodName(unary.getServiceName() + "Streams/" + unary.getBareMethodName()).build();
     }
 
-    /** @param handler completes the call before it returns: a request that comes earlier would be dropped */
+    /**
+     * Returns the streaming definition of a unary method.
+     *
+     * @param handler must complete the call before returning, or an early next request would be dropped
+     */
     public <Q, A> ServerMethodDefinition<Q, A> serve(MethodDescriptor<Q, A> unary, UnaryMethod<Q, A> handler) {
         return ServerMethodDefinition.create(method(unary), ServerCalls.asyncBidiStreamingCall(responses -> {
             Stream<Q, A> stream = new Stream<>(handler, (ServerCallStreamObserver<A>) responses);
@@ -39,7 +44,7 @@ public final class UnaryStreams implements AutoCloseable {
         }));
     }
 
-    /** Requests come one after the other. */
+    /** A stream that processes requests sequentially. */
     private final class Stream<Q, A> implements StreamObserver<Q> {
         private final UnaryMethod<Q, A> handler;
         private final ServerCallStreamObserver<A> responses;
@@ -48,7 +53,7 @@ public final class UnaryStreams implements AutoCloseable {
         Stream(UnaryMethod<Q, A> handler, ServerCallStreamObserver<A> responses) {
             this.handler = handler;
             this.responses = responses;
-            // Without this, a response to a client that has left is an exception.
+            // Without a cancel handler, responding to a disconnected client throws.
             responses.setOnCancelHandler(() -> open.remove(this));
         }
 
@@ -76,7 +81,7 @@ public final class UnaryStreams implements AutoCloseable {
             });
         }
 
-        /** Ends it now, or after the response to its request. */
+        /** Closes the stream now if idle, or else after the current response. */
         void end() {
             if (!state.compareAndSet(State.IDLE, State.OVER)) return;
             open.remove(this);
@@ -94,7 +99,7 @@ public final class UnaryStreams implements AutoCloseable {
         }
     }
 
-    /** Ends all streams as soon as they have no request. Later ones get one response each. */
+    /** Closes each stream as soon as it is idle. Streams opened later get one response each. */
     @Override
     public void close() {
         isClosed = true;

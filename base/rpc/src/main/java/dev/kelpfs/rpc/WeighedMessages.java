@@ -15,14 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Reads the messages of calls, and refuses those that would take too much memory as objects, before they do. */
+/** Parses inbound messages, rejecting those whose heap footprint would be too large before it is allocated. */
 final class WeighedMessages {
-    /** As objects, these take less than a message may take for free. */
+    /** Messages up to this size always fit within the exempt part of the memory budget once parsed. */
     private static final int SMALL_BYTES = 256;
 
     private WeighedMessages() {}
 
-    /** The same service, whose large messages are weighed. */
+    /** Returns a copy of the service that estimates the footprint of large messages. */
     static ServerServiceDefinition of(ServerServiceDefinition service) {
         List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
         for (ServerMethodDefinition<?, ?> method : service.getMethods()) methods.add(of(method));
@@ -59,7 +59,7 @@ final class WeighedMessages {
                 return plain.parse(isWhole ? new WholeWeighed(message, call, weight) : new Weighed(message, call, weight));
             } catch (RuntimeException failed) {
                 if (!call.isRefused()) throw failed;
-                // The caller has its answer, and the handler gets no message any more.
+                // The caller has already received the error, and the handler gets no further messages.
                 return empty;
             }
         }
@@ -73,7 +73,7 @@ final class WeighedMessages {
         }
     }
 
-    /** The bytes of one message, which are weighed before the parser gets them. */
+    /** A message stream that estimates the footprint of its bytes before the parser sees them. */
     private static class Weighed extends FilterInputStream {
         private final ReceivedMessages call;
         private final ObjectWeight weight;
@@ -106,7 +106,7 @@ final class WeighedMessages {
         }
     }
 
-    /** The same for a message that is in memory already, which the parser then reads at once. */
+    /** A variant for messages that are already in memory, which the parser reads in one pass. */
     private static final class WholeWeighed extends Weighed implements KnownLength {
         WholeWeighed(InputStream message, ReceivedMessages call, ObjectWeight weight) {
             super(message, call, weight);

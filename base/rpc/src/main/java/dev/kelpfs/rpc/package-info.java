@@ -1,10 +1,9 @@
 /**
- * gRPC servers and channels, for all servers and the client: message limits, keep-alive, request ids, reflection, and
- * threads that one process shares. Start at {@link RpcServer} for serving and at {@link RpcChannels} for calling.
+ * gRPC servers and channels, used by all servers and the client: message limits, keepalive, request ids, reflection,
+ * and process-wide threads. Start with {@link RpcServer} for serving and {@link RpcChannels} for calling.
  *
- * <p>The numbers are those of SeaweedFS (docs/protocol/master.md, gRPC transport), so that either side may be a
- * process of SeaweedFS. Compiled for Java 17, because the client uses it; servers pass in an executor with virtual
- * threads.
+ * <p>The limits match those of SeaweedFS (docs/protocol/master.md, gRPC transport), so either side may be a SeaweedFS
+ * process. The module targets Java 17 because the client uses it; servers supply a virtual thread executor.
  */
 @NullMarked
 package dev.kelpfs.rpc;

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** How much of the memory messages take, and that calls with small ones go on. */
+/** Tests the memory limits for messages, and that calls with small messages keep working. */
 class MessageLimitsTest {
     private static final int MEBIBYTE = 1 << 20;
     private static final int BUDGET = 4 * MEBIBYTE;
@@ -100,11 +100,11 @@ class MessageLimitsTest {
 
         mayEnd.countDown();
         assertThat(first.get(60, TimeUnit.SECONDS)).isEqualTo(3 * MEBIBYTE + 1);
-        // The call has its memory until the server has seen its end, which is after the client.
+        // The call holds its memory until the server sees it complete, which can be after the client does.
         assertThat(pingWhenFree(3 * MEBIBYTE)).isEqualTo(3 * MEBIBYTE);
     }
 
-    /** Names without characters have two bytes each on the way. */
+    /** Each empty string takes only two bytes on the wire. */
     @Test
     void whatAMessageTakesAsObjectsCounts() {
         assertThat(lookUp(20_000, "").getVolumeIdLocationsCount()).isEqualTo(1);

@@ -12,7 +12,7 @@ class ObjectWeightTest {
 
     private static long weigh(byte... message) {
         ObjectWeight weight = new ObjectWeight(LookupVolumeRequest.getDescriptor());
-        // In two pieces, as it may arrive.
+        // Feed it in two pieces, as it may arrive from the network.
         weight.read(message, 0, message.length / 2);
         weight.read(message, message.length / 2, message.length - message.length / 2);
         return weight.bytes();
@@ -38,7 +38,7 @@ class ObjectWeightTest {
         assertThat(weight.bytes()).isGreaterThan(5 * 40);
     }
 
-    /** The parser reads the lower half of a length, and takes a field of another kind for an unknown one. */
+    /** The parser uses only the low 32 bits of a length, and treats a field with the wrong wire type as unknown. */
     @Test
     void whatTheParserReadsIsWeighed() {
         byte name = 1 << 3 | 2;

@@ -39,7 +39,7 @@ import javax.net.ssl.SSLSession;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Mutual TLS between processes whose configurations name certificates. */
+/** Tests mutual TLS between processes that are configured with certificates. */
 class TlsTest {
     private static final TestAuthority AUTHORITY = TestAuthority.named("kelp test");
 
@@ -47,7 +47,7 @@ class TlsTest {
     private final RpcRuntime runtime = RpcRuntime.start(1, handlers);
     private final Map<String, String> files = new ConcurrentHashMap<>();
     private final Map<String, String> settings = new HashMap<>();
-    /** Common name and TLS version of the last caller. */
+    /** Common name and TLS version of the most recent caller. */
     private final AtomicReference<String> caller = new AtomicReference<>("");
 
     TlsTest() {
@@ -158,7 +158,7 @@ class TlsTest {
         }
     }
 
-    /** Masters take a refused connection as a sign that the leader has ended. */
+    /** Masters treat a refused connection as a sign that the leader has exited. */
     @Test
     void aProcessThatIsGoneIsToldFromOneThatRefusesUs() throws Exception {
         Optional<Tls> client = tls().outgoingGrpc("master");
@@ -253,7 +253,10 @@ class TlsTest {
         }
     }
 
-    /** The key in the form of its algorithm, from its PKCS #8 form: the content of the octet string at the end. */
+    /**
+     * Extracts the algorithm-specific key from its PKCS #8 encoding, where it is the content of the trailing octet
+     * string.
+     */
     private static byte[] inner(TestAuthority.Issued issued) {
         byte[] general = issued.pair().getPrivate().getEncoded();
         for (int at = 4; at < general.length; at++) {
@@ -288,7 +291,10 @@ class TlsTest {
         assertWrong("grpc.volume.key", "locked.key", "encrypted");
     }
 
-    /** The filer and the S3 gateway had no certificate in the documented file, and served their gRPC in plain text. */
+    /**
+     * Regression test: the documented file had no certificate for the filer and the S3 gateway, so they served gRPC in
+     * plaintext.
+     */
     @Test
     void whereAnAuthorityIsNamedNoProcessUsesPlainText() {
         for (String without : List.of("filer", "s3")) {

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The method answers with the length of a text, refuses "refused", and keeps "kept" until it may answer. */
+/**
+ * Tests unary calls over streams. The test method returns the length of the text, rejects "refused", and blocks on
+ * "kept" until released.
+ */
 class UnaryStreamsTest {
     private final ExecutorService handlers = Executors.newCachedThreadPool();
     private final RpcRuntime runtime = RpcRuntime.start(1, handlers);
@@ -97,7 +100,7 @@ class UnaryStreamsTest {
         for (int i = 0; i < 100; i++) assertThat(several.get(i).get()).isEqualTo(i);
     }
 
-    /** Otherwise clients would think that a request may have taken effect which was never sent. */
+    /** Otherwise clients would assume that a request that was never sent may have taken effect. */
     @Test
     void whoCannotConnectIsToldSo() {
         assertThat(send("one", 60)).isEqualTo(3);
@@ -110,7 +113,7 @@ class UnaryStreamsTest {
         assertThat(handled).containsExactly("one");
     }
 
-    /** Otherwise a client could not say whether its request took effect, each time a server stops. */
+    /** Otherwise every server shutdown would leave clients unsure whether their request took effect. */
     @Test
     void aStreamThatEndsAtItsBeginningIsReplaced() throws Exception {
         AtomicInteger begun = new AtomicInteger();
@@ -141,7 +144,7 @@ class UnaryStreamsTest {
         assertThat(begun).hasValue(3);
     }
 
-    /** A stopping server ends idle streams, and no request is lost or handled twice by that. */
+    /** A stopping server closes idle streams without losing or duplicating any request. */
     @Test
     void requestsGoOnWhenTheServerEndsItsStreams() throws Exception {
         assertThat(send("before", 60)).isEqualTo(6);

@@ -8,7 +8,7 @@ import dev.kelpfs.http.Routes;
 import dev.kelpfs.http.WhiteList;
 import java.time.InstantSource;
 
-/** The white list and the token keys of one server, which change when the configuration is reloaded. Safe for all threads. */
+/** A server's white list and token keys, updated on configuration reload. Thread-safe. */
 public final class AccessControl {
     private final WhiteList whiteList;
     private final TokenKey volumeWrites;
@@ -18,7 +18,11 @@ public final class AccessControl {
     private final ClusterKey calls;
     private volatile boolean trustsNetwork;
 
-    /** @throws IllegalArgumentException if the white list is invalid */
+    /**
+     * Creates the access control from the settings.
+     *
+     * @throws IllegalArgumentException if the white list is invalid
+     */
     public AccessControl(SecuritySettings settings, InstantSource clock) {
         this.whiteList = WhiteList.of(settings.whiteList());
         this.volumeWrites = new TokenKey(settings.volumes().writeKey(), settings.volumes().writeSeconds(), clock);
@@ -29,7 +33,11 @@ public final class AccessControl {
         this.trustsNetwork = settings.trustsNetwork();
     }
 
-    /** @throws IllegalArgumentException if the white list is invalid; nothing is changed then */
+    /**
+     * Applies new settings.
+     *
+     * @throws IllegalArgumentException if the white list is invalid, in which case nothing is changed
+     */
     void replaceBy(SecuritySettings settings) {
         whiteList.replaceBy(WhiteList.of(settings.whiteList()));
         volumeWrites.replaceBy(settings.volumes().writeKey(), settings.volumes().writeSeconds());
@@ -41,15 +49,15 @@ public final class AccessControl {
     }
 
     /**
-     * Routes behind those of the server itself, with the checks of {@link HttpRights}.
+     * Wraps additional routes with the checks of {@link HttpPermissions}.
      *
-     * @param kind of the server, as in {@link Server#start}
+     * @param kind the server type, as in {@link Server#start}
      */
     public Routes guarded(String kind, Routes routes) {
         return HttpRights.guarded(kind, routes, this);
     }
 
-    /** Clients that are not on the white list get 401 with an empty body. */
+    /** Wraps a handler so that clients not on the white list receive 401 with an empty body. */
     EventLoopHandler listed(EventLoopHandler handler) {
         return exchange -> {
             if (whiteList.admitsAll() || whiteList.admits(exchange.request().remoteAddress().getAddress())) handler.handle(exchange);
@@ -61,37 +69,39 @@ public final class AccessControl {
         return whiteList;
     }
 
-    /** Tokens to write and delete at volume servers; the claim {@code fid} names the file. */
+    /** Returns the key for write and delete tokens on volume servers. The {@code fid} claim identifies the file. */
     public TokenKey volumeWrites() {
         return volumeWrites;
     }
 
-    /** Tokens to read at volume servers; the claim {@code fid} names the file. */
+    /** Returns the key for read tokens on volume servers. The {@code fid} claim identifies the file. */
     public TokenKey volumeReads() {
         return volumeReads;
     }
 
-    /** Tokens for changes at the HTTP port of filers. */
+    /** Returns the key for write tokens on the filer HTTP port. */
     public TokenKey filerWrites() {
         return filerWrites;
     }
 
-    /** Tokens for reads at the HTTP port of filers. */
+    /** Returns the key for read tokens on the filer HTTP port. */
     public TokenKey filerReads() {
         return filerReads;
     }
 
-    /** Signs and checks gRPC calls between servers. */
+    /** Returns the key that signs and verifies gRPC calls between servers. */
     public ClusterKey calls() {
         return calls;
     }
 
-    /** Whether gRPC calls are admitted as SeaweedFS does, so that its servers and clients can take part. */
+    /**
+     * Returns whether gRPC calls are authorized as in SeaweedFS, so that SeaweedFS servers and clients can participate.
+     */
     boolean trustsNetwork() {
         return trustsNetwork;
     }
 
-    /** Whether every gRPC call is admitted, whoever makes it. */
+    /** Returns whether all gRPC calls are allowed, regardless of the caller. */
     boolean isOpen() {
         return whiteList.admitsAll() && !calls.isSet();
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the certificate of a gateway again every few seconds, so that a renewed one is used without a restart. */
+/** Periodically reloads a gateway's certificate, so that a renewed one takes effect without a restart. */
 public final class CertificateRefresh implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateRefresh.class);
     private static final Duration INTERVAL = Duration.ofSeconds(30);
@@ -31,8 +31,10 @@ public final class CertificateRefresh implements AutoCloseable {
     }
 
     /**
-     * @param role of the server, which is a part of the keys in the settings, as in {@code https.<role>.cert}
-     * @throws IOException if the files cannot be used; the message names them
+     * Loads the certificate and starts the refresh task.
+     *
+     * @param role the server role, as used in the key {@code https.<role>.cert}
+     * @throws IOException if the files are unusable; the message names them
      */
     public static CertificateRefresh start(TlsSettings settings, String role, Ticker ticker) throws IOException {
         try {
@@ -44,14 +46,14 @@ public final class CertificateRefresh implements AutoCloseable {
         }
     }
 
-    /** The settings for ports. */
+    /** Returns the TLS settings for listening ports. */
     public Optional<Tls> server() {
         return server;
     }
 
     private void refresh() {
         List<String> now = settings.refresh();
-        // A file may be broken for a moment while it is replaced, and is reported once.
+        // A file may be briefly invalid while it is being replaced, so report each problem only once.
         if (!now.equals(problems)) now.forEach(problem -> LOG.error("{}; continuing with the old certificate", problem));
         problems = now;
     }

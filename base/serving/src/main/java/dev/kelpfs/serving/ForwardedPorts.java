@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTP and the gRPC port of a server that cannot serve yet, as another one of its kind does. Connections are passed on to that one,
- * byte for byte. It sees the address of this machine, so who is not on the white list is turned away here. Safe for all threads.
+ * Forwards the HTTP and gRPC ports of a server that cannot serve yet to an active server of the same type. Connections
+ * are proxied byte for byte. The target only sees this host's address, so the white list is enforced here. Thread-safe.
  */
 public final class ForwardedPorts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ForwardedPorts.class);
@@ -42,7 +42,11 @@ public final class ForwardedPorts implements AutoCloseable {
         this.target = target;
     }
 
-    /** @throws IOException if a port cannot be bound; the message names it, and none is open then */
+    /**
+     * Binds the ports and starts forwarding.
+     *
+     * @throws IOException if a port cannot be bound; the message names it, and no port is left open
+     */
     public static ForwardedPorts open(ServerSettings settings, ServerAddress target) throws IOException {
         ForwardedPorts ports = new ForwardedPorts(WhiteList.of(settings.security().whiteList()), target);
         Listeners listeners = settings.listeners();
@@ -56,7 +60,7 @@ public final class ForwardedPorts implements AutoCloseable {
         }
     }
 
-    /** Passes new connections on to another server. */
+    /** Changes the target for new connections. */
     public void to(ServerAddress changed) {
         target = changed;
     }
@@ -87,7 +91,7 @@ public final class ForwardedPorts implements AutoCloseable {
         }
     }
 
-    /** Waits for a connection. */
+    /** Blocks until a connection arrives, and returns the task that forwards it. */
     private Runnable passing(ServerSocket socket, ToIntFunction<ServerAddress> targetPort) throws InterruptedException {
         try {
             Socket client = socket.accept();
@@ -96,7 +100,7 @@ public final class ForwardedPorts implements AutoCloseable {
                 places.release();
             };
         } catch (IOException failed) {
-            // Such as too many open files.
+            // For example, too many open files.
             if (!isClosed) LOG.warn("{} failed to accept a connection: {}", socket, failed.getMessage());
             Thread.sleep(PAUSE_MILLIS);
             return places::release;
@@ -107,14 +111,14 @@ public final class ForwardedPorts implements AutoCloseable {
         ServerAddress now = target;
         try (client; Socket server = new Socket()) {
             open.add(client);
-            // Whoever closes it after this closes the connection, too.
+            // The client is registered first, so a later close() also closes this connection.
             if (isClosed || !whiteList.admits(client.getInetAddress())) return;
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
             server.connect(new InetSocketAddress(now.host(), targetPort.applyAsInt(now)), CONNECT_MILLIS);
             Thread requests = Thread.ofVirtual().name("kelp-forward-requests").start(() -> copy(client, server));
             copy(server, client);
-            // A client that is still sending would lose the end of the answer if its connection were closed at once.
+            // Linger, because a client that is still sending would lose the end of the response on an immediate close.
             requests.join(LINGER);
         } catch (IOException | RuntimeException gone) {
             LOG.debug("failed to forward a connection to {}", now, gone);
@@ -125,7 +129,7 @@ public final class ForwardedPorts implements AutoCloseable {
         }
     }
 
-    /** Until one side has ended. The other one may still have something to say, unless the connection is broken. */
+    /** Copies until EOF, then half-closes. The other direction stays open unless the connection fails. */
     private static void copy(Socket from, Socket to) {
         try {
             from.getInputStream().transferTo(to.getOutputStream());
@@ -144,13 +148,13 @@ public final class ForwardedPorts implements AutoCloseable {
         }
     }
 
-    /** Frees the ports, and ends all connections. */
+    /** Releases the ports and closes all connections. */
     @Override
     public void close() {
         isClosed = true;
         listening.forEach(ForwardedPorts::close);
         open.forEach(ForwardedPorts::close);
-        // A port is free only when the thread that waits for its connections has let it go.
+        // A port is only released once the thread blocked in accept has returned.
         accepting.forEach(Thread::interrupt);
         try {
             for (Thread thread : accepting) thread.join(LINGER);

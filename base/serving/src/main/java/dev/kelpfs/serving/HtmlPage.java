@@ -6,8 +6,8 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import java.util.Collection;
 
 /**
- * Builds the HTML status page of a server: headings, paragraphs, lists and tables, without scripts. Every text is
- * escaped. Not thread-safe.
+ * Builds a server's HTML status page from headings, paragraphs, lists and tables, without scripts. All text is escaped.
+ * Not thread-safe.
  */
 public final class HtmlPage {
     private static final String STYLE = "body{font-family:sans-serif;margin:2em}table{border-collapse:collapse;margin-bottom:2em}"
@@ -24,18 +24,26 @@ public final class HtmlPage {
             this.html = html;
         }
 
-        /** A link to the status page of another server. @param address {@code host:port} of its HTTP port */
+        /**
+         * Returns a cell that links to another server's status page.
+         *
+         * @param address the server's HTTP {@code host:port}
+         */
         public static Cell server(String address) {
             return new Cell("<td>" + link(address) + "</td>");
         }
 
-        /** Text in the color for problems. */
+        /** Returns a cell with text in the error color. */
         public static Cell bad(String text) {
             return new Cell("<td class=\"bad\">" + escaped(text) + "</td>");
         }
     }
 
-    /** @param title title of the page and first heading */
+    /**
+     * Starts a page.
+     *
+     * @param title the page title and top-level heading
+     */
     public HtmlPage(String title) {
         html.append("<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>").append(escaped(title))
                 .append("</title><link rel=\"icon\" href=\"/favicon.ico\"><style>").append(STYLE).append("</style></head><body>\n<h1>")
@@ -50,29 +58,33 @@ public final class HtmlPage {
         return element("<h2 class=\"bad\">", text, "</h2>\n");
     }
 
-    /** Of a part below a heading. */
+    /** Adds a heading for a subsection. */
     public HtmlPage subheading(String text) {
         return element("<h3>", text, "</h3>\n");
     }
 
-    /** Adds nothing if the text is empty. */
+    /** Adds a paragraph, unless the text is empty. */
     public HtmlPage paragraph(String text) {
         return text.isEmpty() ? this : element("<p>", text, "</p>\n");
     }
 
-    /** Adds a paragraph in the color for problems; nothing if the text is empty. */
+    /** Adds a paragraph in the error color, unless the text is empty. */
     public HtmlPage badParagraph(String text) {
         return text.isEmpty() ? this : element("<p class=\"bad\">", text, "</p>\n");
     }
 
-    /** A sentence that ends with a link to the status page of another server. */
+    /** Adds a sentence that ends with a link to another server's status page. */
     public HtmlPage paragraphWithServer(String text, String address) {
         endTable();
         html.append("<p>").append(escaped(text)).append(' ').append(link(address)).append("</p>\n");
         return this;
     }
 
-    /** @param most maximum number of lines; the number of further lines follows them */
+    /**
+     * Adds a bulleted list.
+     *
+     * @param maxLines maximum number of lines shown; the count of omitted lines follows
+     */
     public HtmlPage list(Collection<String> lines, int most) {
         endTable();
         html.append("<ul>");
@@ -81,7 +93,11 @@ public final class HtmlPage {
         return lines.size() > most ? paragraph("and " + (lines.size() - most) + " more") : this;
     }
 
-    /** Starts a table. @param columns titles of the columns; none for a table whose rows have titles */
+    /**
+     * Starts a table.
+     *
+     * @param columns the column headers; none for a table with row headers
+     */
     public HtmlPage table(String... columns) {
         endTable();
         inTable = true;
@@ -93,7 +109,11 @@ public final class HtmlPage {
         return this;
     }
 
-    /** Adds a row to the current table. @param cells a {@link Cell}, or anything that is shown as its text */
+    /**
+     * Adds a row to the current table.
+     *
+     * @param cells each a {@link Cell}, or any object to be rendered as text
+     */
     public HtmlPage row(Object... cells) {
         html.append("<tr>");
         for (Object cell : cells) {
@@ -104,19 +124,19 @@ public final class HtmlPage {
         return this;
     }
 
-    /** A row with a title. */
+    /** Adds a row with a row header. */
     public HtmlPage titledRow(String title, Object value) {
         html.append("<tr><th>").append(escaped(title)).append("</th><td>").append(escaped(String.valueOf(value))).append("</td></tr>\n");
         return this;
     }
 
-    /** The finished page. */
+    /** Returns the finished page as a response. */
     public Response response() {
         endTable();
         return Response.of(200).header(HttpHeaderNames.CONTENT_TYPE, "text/html; charset=utf-8").body(html + "</body></html>\n");
     }
 
-    /** Escapes text for HTML, also for attributes in double quotes. */
+    /** Escapes text for HTML, including double-quoted attributes. */
     public static String escaped(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
     }

@@ -8,25 +8,26 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Every HTTP route of all servers, and who may call it. The white list is checked in front of the routes that need it; the others are open,
- * or their handlers ask for more, because they know the file. A server with a route that has no row here does not start.
+ * The access policy for every HTTP route of every server. The white list is checked in front of the routes that require
+ * it. The other routes are either public or authorized by their handlers, which know the file being accessed. A server
+ * fails to start if one of its routes is not listed here.
  *
  * <p>Source: docs/rights.md, HTTP.
  */
 enum HttpRights {
-    /** For health checks, pages about the server itself, and the pictures on them. */
+    /** Public: health checks, pages about the server itself, and their images. */
     EVERYBODY("anyone"),
-    /** It names all volumes. */
+    /** A status page, restricted because it lists all volumes. */
     PAGE("anyone, if no write key is set or access.ui is true"),
     LISTED("addresses on the white list"),
-    /** GET too changes something here. */
+    /** Like {@link #LISTED}, for routes where even GET has side effects. */
     LISTED_CHANGE("addresses on the white list, except for cross-site requests"),
     FILE_TOKEN("holders of a token for the file, if keys are set; writes also require an address on the white list"),
     PATH_TOKEN("holders of a token for the path, if keys are set; directories with secrets always require one"),
     SIGNED("requests signed by a user with the permission (see below); anyone if a policy or ACL allows it"),
     LOGIN("logged-in users, subject to their permissions");
 
-    /** Kinds of servers as in {@link Server#start}, and below each its routes. A star stands for the rest of the path. */
+    /** Server types as in {@link Server#start}, each followed by its routes. A star matches the rest of the path. */
     private static final String TABLE = """
             master
               / everybody
@@ -125,15 +126,15 @@ enum HttpRights {
         return servers;
     }
 
-    /** The rows by kind of server and route. */
+    /** Returns the policies by server type and route. */
     static Map<String, Map<String, HttpRights>> table() {
         return BY_SERVER;
     }
 
     /**
-     * Puts the checks of the table in front of the routes of a server.
+     * Wraps a server's routes with the checks from the table.
      *
-     * @throws IllegalStateException if a route has no row
+     * @throws IllegalStateException if a route is not listed
      */
     static Routes guarded(String kind, Routes routes, AccessControl access) {
         return routes.guarded((route, handler) -> {

@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The addresses and ports of a server. Port 0 means any free one; flags in which 0 means the default must be converted
- * before.
+ * A server's listen addresses and ports. Port 0 selects an ephemeral port, so flags where 0 means the default must be
+ * converted first.
  *
- * @param bindHost name or address to listen on; a name is bound on all addresses that it resolves to, the empty text on every
- *     address of this machine
- * @param metricsHost name or address of the metrics port; the empty text takes {@code bindHost}
- * @param metricsPort {@code /metrics} for Prometheus, of the whole process; empty for none
- * @param localSocket serves the same as the HTTP port
+ * @param bindHost the host name or address to listen on; a name binds every address it resolves to, and the empty
+ *     string binds all interfaces
+ * @param metricsHost the host name or address for the metrics port; the empty string means {@code bindHost}
+ * @param metricsPort the port that serves process-wide Prometheus {@code /metrics}, or empty for none
+ * @param localSocket a Unix socket that serves the same routes as the HTTP port
  */
 public record Listeners(
         String bindHost, int httpPort, int grpcPort, String metricsHost, OptionalInt metricsPort, Optional<LocalSocket> localSocket) {
@@ -25,27 +25,31 @@ public record Listeners(
         metricsPort.ifPresent(port -> check(port, "metrics port"));
     }
 
-    /** Ports without a Unix socket. */
+    /** Creates listeners without a Unix socket. */
     public Listeners(String bindHost, int httpPort, int grpcPort, String metricsHost, OptionalInt metricsPort) {
         this(bindHost, httpPort, grpcPort, metricsHost, metricsPort, Optional.empty());
     }
 
-    /** An HTTP port, the gRPC port 10000 above it, and no metrics port. */
+    /** Returns listeners for an HTTP port, with the gRPC port 10000 above it and no metrics port. */
     public static Listeners on(String bindHost, int httpPort) {
         return new Listeners(bindHost, httpPort, httpPort + ServerAddress.GRPC_PORT_DISTANCE, bindHost, OptionalInt.empty());
     }
 
-    /** Any free ports, for tests and embedding. */
+    /** Returns listeners on ephemeral ports, for tests and embedding. */
     public static Listeners anywhere(String bindHost) {
         return new Listeners(bindHost, 0, 0, bindHost, OptionalInt.empty());
     }
 
-    /** A copy with a port for {@code /metrics}. @param port 0 for any free one */
+    /**
+     * Returns a copy with a port for {@code /metrics}.
+     *
+     * @param port the port, or 0 for an ephemeral one
+     */
     public Listeners withMetrics(int port) {
         return new Listeners(bindHost, httpPort, grpcPort, metricsHost, OptionalInt.of(port), localSocket);
     }
 
-    /** A copy with a Unix socket. */
+    /** Returns a copy with a Unix socket. */
     public Listeners withLocalSocket(LocalSocket socket) {
         return new Listeners(bindHost, httpPort, grpcPort, metricsHost, metricsPort, Optional.of(socket));
     }

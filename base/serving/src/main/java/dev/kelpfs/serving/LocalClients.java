@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Decides which requests need no signature while no identities are configured: those of programs on the same machine.
- * Requests through a proxy or from web pages do not count as local, because others could cause them.
+ * Decides which requests may be unsigned while no identities are configured: those from applications on the same host.
+ * Requests from a proxy or a web page do not count as local, because remote parties could trigger them.
  *
- * <p>Source: docs/protocol/s3.md, Without a key.
+ * <p>Source: docs/protocol/s3.md, Unauthenticated local access.
  */
 public final class LocalClients {
     private static final List<String> FORWARDING =
@@ -25,7 +25,7 @@ public final class LocalClients {
                 && OWN_PAGES.contains(request.header("sec-fetch-site").orElse(""));
     }
 
-    /** Checks the header {@code Host}, because the DNS name of a web page may point to this machine (DNS rebinding). */
+    /** Checks the {@code Host} header, because a web page's DNS name may point to this host (DNS rebinding). */
     private static boolean isLoopbackName(String host) {
         if (host.startsWith("[::1]")) return true;
         int colon = host.indexOf(':');

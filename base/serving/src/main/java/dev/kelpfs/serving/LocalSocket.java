@@ -10,15 +10,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A Unix socket on which a server serves HTTP too, for clients on the same machine.
+ * A Unix socket on which a server additionally serves HTTP to clients on the same host.
  *
- * @param path of its file
- * @param isRequired whether the server must not start without it
+ * @param path the socket file
+ * @param isRequired whether failure to create it prevents startup
  */
 public record LocalSocket(Path path, boolean isRequired) {
     private static final Logger LOG = LoggerFactory.getLogger(LocalSocket.class);
 
-    /** @throws IOException if a required socket cannot be made; the message names it */
+    /**
+     * Starts listening on the socket.
+     *
+     * @throws IOException if a required socket cannot be created; the message includes its path
+     */
     void open(HttpServer server, Disk disk) throws IOException {
         try {
             makeRoom(disk);
@@ -29,7 +33,7 @@ public record LocalSocket(Path path, boolean isRequired) {
         }
     }
 
-    /** Deletes the file that a killed server has left, and nothing else. */
+    /** Deletes a stale socket file left by a killed server, but never any other file. */
     private void makeRoom(Disk disk) throws IOException {
         if (!disk.exists(path)) return;
         if (!disk.isSocket(path)) throw new IOException("cannot listen on " + path + ": the path exists and is not a socket");

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Names the ports that ask nobody who they are, for the start log: what whoever reaches them can do, and which setting closes them. The S3
- * port is never among them, as it asks for signatures. Source: docs/protocol/configuration.md, White list.
+ * Builds startup warnings for unauthenticated ports: what a client that reaches them can do, and which setting secures
+ * them. The S3 port is never listed, because it requires signatures. Source: docs/protocol/configuration.md, Whitelist.
  */
 final class OpenPorts {
     private static final String LIST = "-whiteList, or guard.white_list in security.toml";
@@ -14,13 +14,13 @@ final class OpenPorts {
     private OpenPorts() {}
 
     /**
-     * One sentence for each port; none if only this machine reaches the server.
+     * Returns one warning per unauthenticated port, or none if the server only listens on loopback.
      *
-     * @param kind as in {@link Server#start}
-     * @param listening the addresses on which the server listens
-     * @param httpPort as bound
-     * @param grpcPort as bound
-     * @param isGrpcClosed whether gRPC clients must show a certificate, or there is no gRPC port
+     * @param kind the server type, as in {@link Server#start}
+     * @param listening the addresses that the server listens on
+     * @param httpPort the bound HTTP port
+     * @param grpcPort the bound gRPC port
+     * @param isGrpcClosed whether gRPC requires client certificates, or there is no gRPC port
      */
     static List<String> of(String kind, List<InetSocketAddress> listening, int httpPort, int grpcPort, SecuritySettings security,
             boolean isGrpcClosed) {
@@ -45,7 +45,7 @@ final class OpenPorts {
             }
             default -> { }
         }
-        // What grpc.trustNetwork leaves open has a warning of its own.
+        // Ports left open by grpc.trustNetwork get a separate warning.
         boolean asksCallers = hasList || !security.clusterKey().isEmpty() || security.trustsNetwork();
         if (!isGrpcClosed && !asksCallers) {
             open.add(line(grpcPort, "can administer this " + kind,

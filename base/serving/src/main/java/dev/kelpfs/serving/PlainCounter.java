@@ -10,26 +10,34 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * A counter whose name has no {@code _total} suffix. The library adds that suffix to its own counters, but dashboards of
- * SeaweedFS expect names without it. Safe for all threads.
+ * A counter without the {@code _total} suffix. The Prometheus library adds that suffix to its own counters, but
+ * SeaweedFS dashboards expect names without it. Thread-safe.
  */
 public final class PlainCounter implements Collector {
     private final String name;
     private final String help;
     private final Map<Labels, LongAdder> counts = new ConcurrentHashMap<>();
 
-    /** Register it before use. @param name without suffix */
+    /**
+     * Creates a counter, which must be registered before use.
+     *
+     * @param name the metric name, without a suffix
+     */
     public PlainCounter(String name, String help) {
         this.name = name;
         this.help = help;
     }
 
-    /** The series with these labels. Frequent callers should keep it. */
+    /** Returns the series for the given labels. Hot paths should cache it. */
     public LongAdder series(Labels labels) {
         return counts.computeIfAbsent(labels, _ -> new LongAdder());
     }
 
-    /** Counts an event. @param labels names and values, in turns */
+    /**
+     * Counts an event.
+     *
+     * @param labels alternating label names and values
+     */
     public void increment(String... labels) {
         series(Labels.of(labels)).increment();
     }

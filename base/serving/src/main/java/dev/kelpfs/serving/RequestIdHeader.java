@@ -8,7 +8,7 @@ import dev.kelpfs.http.Response;
 /**
  * Adds a request id to every response.
  *
- * @param exceptBelow responses for paths with this prefix get none; empty for no exception
+ * @param exceptBelow a path prefix whose responses get no id, or empty for no exception
  */
 public record RequestIdHeader(RequestIds ids, String exceptBelow) implements ExchangeObserver {
     @Override

@@ -1,6 +1,6 @@
 package dev.kelpfs.serving;
 
-/** The label of a request in metrics: its method, or a common one for unknown methods. */
+/** The metric label for a request: its method, or a catch-all value for unknown methods. */
 public enum RequestKind {
     GET, HEAD, POST, PUT, DELETE, OPTIONS, INVALID;
 

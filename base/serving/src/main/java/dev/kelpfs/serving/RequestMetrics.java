@@ -8,14 +8,14 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * Counts the requests of one server by method and status, and measures their time. Fast enough for every request: the series
- * are looked up once and kept in an array. Safe for all threads.
+ * Records a server's request counts by method and status, and their latency. Cheap enough for every request, because
+ * each series is looked up once and cached in an array. Thread-safe.
  */
 public final class RequestMetrics {
     private static final double FIRST_BUCKET_SECONDS = 0.0001;
     private static final int BUCKETS = 24;
     private static final int STATUS_CODES = 600;
-    /** Status of requests whose client disconnected before the response. */
+    /** Status recorded for requests whose client disconnected before the response. */
     private static final int CLIENT_LEFT = 499;
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -25,7 +25,11 @@ public final class RequestMetrics {
             new AtomicReferenceArray<>(RequestKind.values().length * STATUS_CODES);
     private final DistributionDataPoint[] secondsByKind = new DistributionDataPoint[RequestKind.values().length];
 
-    /** Registers {@code request_total} and {@code request_seconds}. @param prefix of their names; each can be registered once */
+    /**
+     * Registers {@code request_total} and {@code request_seconds}.
+     *
+     * @param prefix the metric name prefix; each prefix can be registered only once
+     */
     public RequestMetrics(PrometheusRegistry registry, String prefix) {
         requests = Counter.builder().name(prefix + "request_total").help("completed requests").withoutExemplars()
                 .labelNames("type", "code").register(registry);
@@ -35,18 +39,22 @@ public final class RequestMetrics {
         for (RequestKind kind : RequestKind.values()) secondsByKind[kind.ordinal()] = seconds.labelValues(kind.name());
     }
 
-    /** A series of the time metric for a step of requests. */
+    /** Returns the latency series for one stage of request processing. */
     public DistributionDataPoint secondsOf(String step) {
         return seconds.labelValues(step);
     }
 
-    /** A request was answered. @param answered its status; 0 if the client disconnected before */
+    /**
+     * Records a completed request.
+     *
+     * @param responseStatus the status sent, or 0 if the client disconnected first
+     */
     public void completed(RequestKind kind, int answered, long nanos) {
         secondsByKind[kind.ordinal()].observe(nanos / NANOS_PER_SECOND);
         series(kind, answered == 0 ? CLIENT_LEFT : answered).inc();
     }
 
-    /** Requests so far, as {@link #completed} was told. */
+    /** Returns the total number of requests recorded so far. */
     public long completed() {
         long all = 0;
         for (int i = 0; i < requestsByKindAndStatus.length(); i++) {

@@ -3,7 +3,7 @@ package dev.kelpfs.serving;
 import dev.kelpfs.http.Request;
 import io.netty.handler.codec.http.HttpHeaderNames;
 
-/** Finds the token of a request. Source: docs/protocol/configuration.md, Tokens. */
+/** Extracts the token from a request. Source: docs/protocol/configuration.md, Tokens. */
 public final class RequestToken {
     private static final String SCHEME = "bearer";
     private static final int TOKEN_START = SCHEME.length() + 1;
@@ -12,8 +12,9 @@ public final class RequestToken {
     private RequestToken() {}
 
     /**
-     * The first token found in: query parameter {@code jwt}, header {@code Authorization}, cookie {@code AT}; empty if
-     * there is none. If it is invalid, the next ones are not tried.
+     * Returns the first token found in the {@code jwt} query parameter, the {@code Authorization} header or the
+     * {@code AT} cookie, or the empty string if there is none. There is no fallback to later sources if the token is
+     * invalid.
      */
     public static String of(Request request) {
         String inQuery = request.parameter("jwt").orElse("");

@@ -12,16 +12,20 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The requests of clients that a process has answered since its start. Immutable.
+ * Totals of the client requests that a process has served since startup. Immutable.
  *
- * <p>As text: a line with the id, reads, writes and errors, and one for each of the times, with blanks between.
+ * <p>The text form is a line with the id, reads, writes and errors, followed by one line per latency bucket, with
+ * space-separated fields.
  *
- * @param process never the same for two processes; several servers of one process have the same totals
- * @param errors requests that failed by a fault of the servers; they count as reads or writes, too
- * @param times requests by the upper bound of their time in seconds
+ * @param process a unique process id; all servers in a process share the same totals
+ * @param errors requests that failed with a server error; they are also counted as reads or writes
+ * @param times request counts by latency bucket upper bound, in seconds
  */
 public record RequestTotals(String process, double reads, double writes, double errors, Map<Double, Double> times) {
-    /** Requests of clients. Volume servers count only where there is neither, as the others ask them. */
+    /**
+     * Metric prefixes of client-facing servers. Volume servers are only counted if these have no requests, because they
+     * also serve calls from them.
+     */
     private static final List<String> FRONT = List.of("SeaweedFS_s3_", "SeaweedFS_filer_");
     private static final List<String> BEHIND = List.of("SeaweedFS_volumeServer_");
     private static final int SERVER_ERROR = 500;
@@ -66,7 +70,11 @@ public record RequestTotals(String process, double reads, double writes, double 
                 .map(time -> "\n" + time.getKey() + " " + time.getValue()).collect(Collectors.joining());
     }
 
-    /** @throws IllegalArgumentException if it is no such text */
+    /**
+     * Parses the text form.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
     static RequestTotals parse(String text) {
         List<String[]> lines = text.lines().map(line -> line.split(" ")).toList();
         if (lines.isEmpty() || lines.getFirst().length != 4 || lines.stream().skip(1).anyMatch(line -> line.length != 2)) {

@@ -7,17 +7,21 @@ import io.grpc.ServerServiceDefinition;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 
-/** Lets others read the {@link RequestTotals} of a process, at the gRPC port of any of its servers. */
+/** Exposes a process's {@link RequestTotals} on the gRPC port of each of its servers. */
 public final class RequestTotalsService implements BindableService {
     private static final TextMethod READ = new TextMethod("kelp_pb.Requests", "Read");
-    /** Of this process. */
+    /** Identifies this process on its host. */
     private static final String PROCESS = ProcessHandle.current().pid() + "-"
             + ProcessHandle.current().info().startInstant().map(start -> Long.toString(start.toEpochMilli())).orElse("0");
 
     private final String process;
     private final PrometheusRegistry registry;
 
-    /** @param host of the server, because processes of two machines may have the same number */
+    /**
+     * Creates the service.
+     *
+     * @param host the server's host, included because process ids are not unique across hosts
+     */
     RequestTotalsService(String host, PrometheusRegistry registry) {
         this.process = host + "-" + PROCESS + "-" + System.identityHashCode(registry);
         this.registry = registry;
@@ -29,10 +33,10 @@ public final class RequestTotalsService implements BindableService {
     }
 
     /**
-     * Asks a server.
+     * Fetches the totals from a server.
      *
-     * @throws io.grpc.StatusRuntimeException if it does not answer in time, or is one of SeaweedFS
-     * @throws IllegalArgumentException if the answer cannot be read
+     * @throws io.grpc.StatusRuntimeException if the call times out, or the peer is a SeaweedFS server
+     * @throws IllegalArgumentException if the response cannot be parsed
      */
     public static RequestTotals ask(ManagedChannel server, Duration longest) {
         return RequestTotals.parse(READ.ask(server, longest));

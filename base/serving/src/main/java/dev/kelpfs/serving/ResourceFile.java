@@ -7,18 +7,18 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 
 /**
- * A static file that is part of the program, such as an icon or a style sheet.
+ * A static file bundled with the application, such as an icon or style sheet.
  *
- * @param path URL path
- * @param type its content type
+ * @param path the URL path
+ * @param type the content type
  * @param maxAgeSeconds how long browsers may cache it
  */
 public record ResourceFile(String path, String type, int maxAgeSeconds) {
     /**
-     * Adds its route.
+     * Adds a route that serves the file.
      *
-     * @param owner a class in the package of the resource
-     * @param resource file name of the resource
+     * @param owner a class in the resource's package
+     * @param resource the resource's file name
      */
     public void addTo(Routes.Builder routes, Class<?> owner, String resource) {
         byte[] content = read(owner, resource);

@@ -5,11 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The tables that say who may call what, as the servers hold them, for the documentation. */
+/** Exposes the servers' access policy tables for generating documentation. */
 public final class RightsTables {
     private RightsTables() {}
 
-    /** Who may call each HTTP route, by the kind of server and the path. */
+    /** Returns the access policy of each HTTP route, by server type and path. */
     public static Map<String, Map<String, String>> routes() {
         Map<String, Map<String, String>> servers = new LinkedHashMap<>();
         HttpRights.table().forEach((kind, routes) -> {
@@ -23,12 +23,12 @@ public final class RightsTables {
     /**
      * A gRPC method.
      *
-     * @param isListed whether only listed addresses may call it with {@code grpc.trustNetwork}
-     * @param isAlwaysKnown whether {@code grpc.trustNetwork} changes nothing for it
+     * @param isListed whether only white-listed addresses may call it under {@code grpc.trustNetwork}
+     * @param isAlwaysKnown whether it is unaffected by {@code grpc.trustNetwork}
      */
     public record Rpc(String name, boolean isListed, boolean isAlwaysKnown, int maxMessageBytes) {}
 
-    /** All gRPC methods, by their services. */
+    /** Returns all gRPC methods, grouped by service. */
     public static Map<String, List<Rpc>> methods() {
         Map<String, List<Rpc>> services = new LinkedHashMap<>();
         RpcRights.table().forEach((name, row) -> {

@@ -19,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Refuses gRPC calls from callers without the right to make them. A white list decides alone. Without one, but with a key of tokens, the
- * caller needs a certificate or a token. Without both, everybody may call. Safe for all threads.
+ * Denies unauthorized gRPC calls. If a white list is set, it alone decides. Otherwise, if a JWT key is set, the caller
+ * needs a certificate or a token. With neither, all calls are allowed. Thread-safe.
  *
- * <p>Source: docs/security.md, Who may do what.
+ * <p>Source: docs/security.md, Access control.
  */
 final class RpcGuard implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(RpcGuard.class);
@@ -55,7 +55,7 @@ final class RpcGuard implements ServerInterceptor {
         if (access.trustsNetwork()) {
             if (callers == RpcRights.KNOWN || (callers == RpcRights.LISTED && isListed)) return null;
             if (callers == RpcRights.LISTED) return unlisted(call);
-            // A white list of SeaweedFS names clients and not the servers, whose tokens say who they are.
+            // A SeaweedFS white list contains clients but not servers, which authenticate with tokens.
             if (hasProof) return null;
         }
         if (!isListed) return unlisted(call);
@@ -83,7 +83,7 @@ final class RpcGuard implements ServerInterceptor {
         }
     }
 
-    /** Logs one refusal a minute, because clients try again and again. */
+    /** Logs at most one denial per minute, because clients keep retrying. */
     private void log(ServerCall<?, ?> call, Status refusal) {
         long now = ticker.nanos();
         long next = nextLogNanos.get();

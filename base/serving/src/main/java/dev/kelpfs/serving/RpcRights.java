@@ -5,20 +5,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Every gRPC method of all servers, who may call it, and how large its messages may be. {@link RpcGuard} holds the rules; a server with a
- * method that has no row here does not start.
+ * The access policy and message size limit for every gRPC method of every server. {@link RpcGuard} enforces the policy.
+ * A server fails to start if one of its methods is not listed here.
  *
- * <p>Source: docs/security.md, Who may do what.
+ * <p>Source: docs/security.md, Access control.
  */
 enum RpcRights {
-    /** For callers that are known: by their address, a certificate or a token. With {@code grpc.trustNetwork} for everybody. */
+    /** Requires a caller authenticated by address, certificate or token. Public under {@code grpc.trustNetwork}. */
     KNOWN,
-    /** The same, but with {@code grpc.trustNetwork} only for addresses on the white list, as in SeaweedFS. */
+    /**
+     * Like {@link #KNOWN}, but restricted to white-listed addresses under {@code grpc.trustNetwork}, as in SeaweedFS.
+     */
     LISTED,
-    /** For known callers whatever {@code grpc.trustNetwork} says: only Kelp calls these methods, and its servers and tools have tokens. */
+    /**
+     * Requires an authenticated caller regardless of {@code grpc.trustNetwork}: only Kelp servers and tools call these
+     * methods, and they have tokens.
+     */
     ALWAYS_KNOWN;
 
-    /** Names of services, and below each its methods, with who may call them and how large their messages are. */
+    /** Service names, each followed by its methods with their access policy and message size class. */
     private static final String TABLE = """
             master_pb.Seaweed
               SendHeartbeat large
@@ -176,12 +181,16 @@ enum RpcRights {
 
     private static final int MEBIBYTE = 1 << 20;
     private static final int USUAL_BYTES = 4 * MEBIBYTE;
-    /** With {@code large}: entries with many chunks, lists of volumes. */
+    /** Limit for {@code large} methods: entries with many chunks, and volume lists. */
     private static final int LARGE_BYTES = 64 * MEBIBYTE;
-    /** With {@code record}: a whole file of a volume. */
+    /** Limit for {@code record} methods, which carry an entire needle. */
     private static final int RECORD_BYTES = 1024 * MEBIBYTE;
 
-    /** The row of a method. @param maxMessageBytes of each message that it receives */
+    /**
+     * The table entry for a method.
+     *
+     * @param maxMessageBytes maximum size of each inbound message
+     */
     record Method(RpcRights callers, int maxMessageBytes) {}
 
     private static final Map<String, Method> BY_NAME = read();
@@ -203,8 +212,10 @@ enum RpcRights {
     }
 
     /**
-     * @param method full name, such as {@code master_pb.Seaweed/Assign}
-     * @throws IllegalStateException if it has no row
+     * Returns the entry for a method.
+     *
+     * @param method the full name, such as {@code master_pb.Seaweed/Assign}
+     * @throws IllegalStateException if it is not listed
      */
     static Method of(String method) {
         Method row = BY_NAME.get(method);
@@ -212,12 +223,12 @@ enum RpcRights {
         throw new IllegalStateException(method + " has no access policy in RpcPermissions");
     }
 
-    /** All rows by the full name. */
+    /** Returns all entries by full method name. */
     static Map<String, Method> table() {
         return BY_NAME;
     }
 
-    /** The largest message of a method; callers may name one that no server has. */
+    /** Returns the maximum message size for a method, or the default if a client names an unknown one. */
     static int maxMessageBytes(String method) {
         Method row = BY_NAME.get(method);
         return row == null ? USUAL_BYTES : row.maxMessageBytes();

@@ -9,18 +9,19 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Access control settings for all servers of a process. They use the same keys of {@code security.toml}, because they
+ * Access control settings for all servers in a process. They share the same {@code security.toml} keys, because they
  * verify each other's tokens.
  *
- * @param volumes tokens for volume servers: each names one file
- * @param filers tokens for the HTTP port of filers
- * @param whiteList addresses and networks (CIDR) that may use the guarded routes and calls; empty admits all
- * @param trustsNetwork whether gRPC calls need no token, for clusters with servers or clients of SeaweedFS
- * @param origins whose pages may make changes, such as {@code https://files.example.org}; pages of others may only read
+ * @param volumes per-file tokens for volume servers
+ * @param filers tokens for the filer HTTP port
+ * @param whiteList addresses and networks (CIDR) that may use the guarded routes and calls; empty allows all
+ * @param trustsNetwork whether gRPC calls are exempt from tokens, for clusters with SeaweedFS servers or clients
+ * @param origins web origins that may make changes, such as {@code https://files.example.org}; other origins may only
+ *     read
  */
 public record SecuritySettings(
         TokenSettings volumes, TokenSettings filers, List<String> whiteList, boolean trustsNetwork, List<String> origins) {
-    /** The configuration keys of these settings. */
+    /** The configuration keys for these settings. */
     public static final List<KnownKey> KEYS = Stream.of(
                     KnownKey.read("jwt.signing", "key", "read.key", "expires_after_seconds", "read.expires_after_seconds"),
                     KnownKey.read("guard", "white_list"), KnownKey.read("grpc", "trustNetwork"))
@@ -34,15 +35,15 @@ public record SecuritySettings(
         origins = origins.stream().filter(origin -> !origin.isBlank()).toList();
     }
 
-    /** Settings that do not trust the network. */
+    /** Creates settings that do not trust the network. */
     public SecuritySettings(TokenSettings volumes, TokenSettings filers, List<String> whiteList) {
         this(volumes, filers, whiteList, false, List.of());
     }
 
     /**
-     * Source: docs/protocol/configuration.md, Tokens, White list.
+     * Reads the settings from the configuration. Source: docs/protocol/configuration.md, Tokens, Whitelist.
      *
-     * @param whiteList the white list of the command line, comma separated; that of the configuration is added
+     * @param whiteList the comma-separated white list from the command line, which is merged with the configured one
      */
     public static SecuritySettings of(Configuration configuration, String whiteList) throws ConfigurationException {
         return new SecuritySettings(
@@ -77,7 +78,7 @@ public record SecuritySettings(
         return new SecuritySettings(volumes, filers, List.of(entries), trustsNetwork, origins);
     }
 
-    /** The text of {@link ClusterKey}; empty if no key of tokens is set. */
+    /** Returns the key for {@link ClusterKey}, or the empty string if no JWT key is set. */
     public String clusterKey() {
         return ClusterKey.textOf(volumes.writeKey(), filers.writeKey(), volumes.readKey(), filers.readKey());
     }

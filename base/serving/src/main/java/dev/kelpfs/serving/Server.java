@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running server of any kind. Safe for all threads. */
+/** A running server of any type. Thread-safe. */
 public final class Server implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
@@ -28,7 +28,7 @@ public final class Server implements AutoCloseable {
     private final List<Runnable> onLeave;
     private final AtomicBoolean left = new AtomicBoolean();
     private final StopDeadline stop;
-    /** Components to close, the last one first; guarded by this. */
+    /** Components to close, in reverse order of registration. */
     @GuardedBy("this")
     private final Deque<AutoCloseable> parts;
 
@@ -46,11 +46,12 @@ public final class Server implements AutoCloseable {
     }
 
     /**
-     * Starts a server. When this returns, its ports are open.
+     * Starts a server. Its ports are open when this returns.
      *
-     * @param kind its kind for messages, such as {@code volume server}
-     * @throws IOException if a part cannot start or a port cannot be bound; the message is for the user, and nothing is left running
-     * @throws IllegalArgumentException if a setting cannot work, for example an entry of the white list
+     * @param kind the server type used in messages, such as {@code volume server}
+     * @throws IOException if a component cannot start or a port cannot be bound; the message is user-facing, and
+     *     nothing is left running
+     * @throws IllegalArgumentException if a setting is invalid, such as a white list entry
      */
     public static Server start(String kind, ServerSettings settings, ServerEnvironment environment, Wiring wiring) throws IOException {
         ServerBuilder server = new ServerBuilder(kind, settings, environment);
@@ -72,44 +73,44 @@ public final class Server implements AutoCloseable {
         return new Server(kind, server);
     }
 
-    /** How clients in this process reach other servers. */
+    /** Returns the credentials that clients in this process use to reach other servers. */
     public ClientTls toOthers() {
         return toOthers;
     }
 
-    /** The advertised host and the bound ports of this server. */
+    /** Returns this server's advertised host and bound ports. */
     public ServerAddress address() {
         return address;
     }
 
-    /** An additional port: {@code metrics}, or one that the server has named. Empty if there is none. */
+    /** Returns an additional port by name ({@code metrics}, or a name chosen by the server), if there is one. */
     public OptionalInt port(String name) {
         Integer port = ports.get(name);
         return port == null ? OptionalInt.empty() : OptionalInt.of(port);
     }
 
-    /** What this server offers to others in its process, by its type; empty if it offers no such thing. */
+    /** Returns the component of the given type that this server exposes within its process, if any. */
     public <T> Optional<T> offered(Class<T> type) {
         return Optional.ofNullable(offers.get(type)).map(type::cast);
     }
 
     /**
-     * Changes white list and token keys.
+     * Updates the white list and token keys.
      *
-     * @throws IllegalArgumentException if the white list is invalid; nothing is changed then
+     * @throws IllegalArgumentException if the white list is invalid, in which case nothing is changed
      */
     public void guardBy(SecuritySettings security) {
         access.replaceBy(security);
     }
 
-    /** Runs the reload actions of this server; called at HUP, after the configuration was reloaded. */
+    /** Runs this server's reload actions. Called on SIGHUP, after the configuration has been reloaded. */
     public void reload() {
         onReload.forEach(Runnable::run);
     }
 
     /**
-     * Deregisters this server, which continues to serve requests, so that {@link #close} does not interrupt clients.
-     * Later calls do nothing. The time in which running requests may end begins here.
+     * Deregisters this server while it continues to serve requests, so that {@link #close} does not disrupt clients.
+     * Starts the shutdown grace period. Idempotent.
      */
     public void leave() {
         stop.start();
@@ -117,8 +118,8 @@ public final class Server implements AutoCloseable {
     }
 
     /**
-     * Closes all components, the last one first. Running requests are completed if they end within nine seconds, or the time that the
-     * server has chosen; others are cut off. Errors are logged. Later calls do nothing.
+     * Closes all components in reverse order. In-flight requests get nine seconds, or a grace period chosen by the
+     * server, and are then aborted. Errors are logged. Idempotent.
      */
     @Override
     public synchronized void close() {

@@ -31,11 +31,11 @@ import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 
 /**
- * Builds a server: provides what all servers need, and receives the routes, services and components of this one. Used
- * by the thread that starts the server; {@link #address()} by all threads.
+ * Builds a server: supplies the common facilities, and collects the server's routes, services and components. Confined
+ * to the starting thread, except for {@link #address()}, which is thread-safe.
  */
 public final class ServerBuilder {
-    /** The names of ports in {@link Server#port}. */
+    /** Port names for {@link Server#port}. */
     static final String METRICS = "metrics";
     static final String GRPC = "grpc";
     private static final int MAX_PORT = 65_535;
@@ -58,7 +58,7 @@ public final class ServerBuilder {
     private String protocol = "HTTP";
 
     final StopDeadline stop;
-    /** Components that the running server takes over. */
+    /** Components whose ownership passes to the running server. */
     final Deque<AutoCloseable> parts = new ArrayDeque<>();
     final Map<String, Integer> ports = new HashMap<>();
     final List<Runnable> onLeave = new ArrayList<>();
@@ -79,7 +79,7 @@ public final class ServerBuilder {
                 settings.ip(), portOrAny(settings.listeners().httpPort()), portOrAny(settings.listeners().grpcPort()));
     }
 
-    /** Placeholder for a port that is known only after it was bound. */
+    /** Substitutes a placeholder for a port that is unknown until it is bound. */
     private static int portOrAny(int port) {
         return port == 0 ? 1 : port;
     }
@@ -88,47 +88,53 @@ public final class ServerBuilder {
         return environment;
     }
 
-    /** White list and token keys, which follow the configuration. */
+    /** Returns the white list and token keys, which track configuration reloads. */
     public AccessControl access() {
         return access;
     }
 
-    /** Generates ids for requests without one. */
+    /** Returns the id generator for requests that have no id. */
     public RequestIds requestIds() {
         return requestIds;
     }
 
-    /** How this server reaches others. */
+    /** Returns the credentials that this server uses to reach other servers. */
     public ClientTls toOthers() {
         return new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), access.calls());
     }
 
-    /** gRPC connections to other servers. */
+    /** Returns the gRPC channels to other servers. */
     public RpcChannels channels() {
         return channels;
     }
 
-    /** The same with connections and an event loop of their own, for messages that must not wait behind all others. */
+    /**
+     * Like {@link #channels}, but with dedicated connections and a dedicated event loop, for messages that must not
+     * queue behind other traffic.
+     */
     public RpcChannels ownChannels() {
         return addPart(new RpcChannels(addPart(environment.rpc().withOwnLoop()), toOthers()));
     }
 
-    /** Starts a virtual thread for each task; interrupts them when the server stops. */
+    /** Returns an executor that runs each task on a virtual thread and interrupts them all on shutdown. */
     public ExecutorService threads() {
         return threads;
     }
 
-    /** The address of this server; the ports are final after {@link #listen} has returned. */
+    /** Returns this server's address. The ports are final once {@link #listen} has returned. */
     public ServerAddress address() {
         return address;
     }
 
-    /** The number of a named port, after {@link #listen} has returned. */
+    /** Returns a named port, once {@link #listen} has returned. */
     public int port(String name) {
         return Objects.requireNonNull(ports.get(name), name);
     }
 
-    /** Adds a component that is closed with the server. The last one is closed first, so a component may use earlier ones. */
+    /**
+     * Adds a component to be closed with the server. Components close in reverse order, so each may depend on earlier
+     * ones.
+     */
     public <T extends AutoCloseable> T addPart(T part) {
         parts.push(part);
         return part;
@@ -139,15 +145,15 @@ public final class ServerBuilder {
         services.add(service);
     }
 
-    /** For servers whose clients never use gRPC: no port is opened for it. */
+    /** Disables the gRPC port, for servers whose clients never use gRPC. */
     public void withoutGrpc() {
         hasGrpc = false;
     }
 
     /**
-     * Tells the port of a server that speaks another protocol than HTTP, and opens it by itself.
+     * Records the port of a non-HTTP server that opens its own listener.
      *
-     * @param name of the protocol, for the log
+     * @param name the protocol name, for logging
      */
     public void opened(String name, int port) {
         protocol = name;
@@ -159,62 +165,65 @@ public final class ServerBuilder {
     }
 
     /**
-     * Declares gRPC methods that never block, by their full names, such as {@code master_pb.Seaweed/Assign}: they run
-     * on the event loop.
+     * Declares gRPC methods that never block and therefore run on the event loop, by full name such as
+     * {@code master_pb.Seaweed/Assign}.
      */
     public void nonBlocking(Set<String> methods) {
         nonBlocking.addAll(methods);
     }
 
-    /** Declares gRPC methods, by full name, whose handlers need much processor time. */
+    /** Declares CPU-bound gRPC methods, by full name. */
     public void heavy(Set<String> methods) {
         heavy.addAll(methods);
     }
 
-    /** Sets the routes of the HTTP port; each has its row in {@link HttpRights}. Errors are JSON, and every response has a request id. */
+    /**
+     * Sets the routes of the HTTP port, each of which must be listed in {@link HttpPermissions}. Errors are JSON, and
+     * every response has a request id.
+     */
     public void http(Routes routes) {
         http(routes, UnaryOperator.identity());
     }
 
-    /** The same with other options. */
+    /** Like {@link #http(Routes)}, but with customized options. */
     public void http(Routes routes, UnaryOperator<HttpServerOptions> options) {
         httpPorts.add(new HttpPort("", settings.listeners().httpPort(), routes, options));
     }
 
     /**
-     * Adds another HTTP port on the same addresses, by default with the same certificate.
+     * Adds another HTTP port on the same addresses, using the same certificate by default.
      *
-     * @param name for {@link Server#port}
+     * @param name the port's name for {@link Server#port}
      */
     public void http(String name, int port, Routes routes, UnaryOperator<HttpServerOptions> options) {
         httpPorts.add(new HttpPort(name, port, routes, options));
     }
 
-    /** Offers a part of this server to others in its process, who ask for it by its type: {@link Server#offered}. */
+    /** Exposes a component to other servers in the process, which look it up by type with {@link Server#offered}. */
     public <T> void offer(Class<T> type, T part) {
         offers.put(type, part);
     }
 
-    /** Sets the action that deregisters this server. Runs at most once, when the process starts to stop. */
+    /** Registers the action that deregisters this server. It runs at most once, when shutdown begins. */
     public void onLeave(Runnable action) {
         onLeave.add(action);
     }
 
-    /** Tells how long this server goes on serving after it was told to stop. Requests may then end after this time, too. */
+    /** Declares how long this server keeps serving after shutdown begins. The grace period is extended to cover it. */
     public void pausesBeforeStop(Duration time) {
         stop.pauses(time);
     }
 
-    /** Adds an action that runs at HUP. White list and keys are reloaded without this. */
+    /** Adds an action to run on SIGHUP. The white list and keys are reloaded automatically. */
     public void onReload(Runnable action) {
         onReload.add(action);
     }
 
     /**
-     * Opens all ports: gRPC, HTTP, metrics. Components that are added later are closed before the ports, so add those
+     * Opens the gRPC, HTTP and metrics ports. Components added afterwards are closed before the ports, so add those
      * that end streams or deregister the server after this call.
      *
-     * @return the address of the server with the bound ports
+     * @return the server's address with the bound ports
      * @throws IOException if a port cannot be bound; the message names it
      */
     public ServerAddress listen() throws IOException {

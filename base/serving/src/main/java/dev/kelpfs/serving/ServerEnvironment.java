@@ -12,16 +12,16 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * The dependencies that tests replace: clocks, randomness, disk, threads. Shared by the servers of a process. The
- * creator of the runtimes closes them after the servers.
+ * Injectable dependencies shared by the servers in a process: clocks, randomness, disk and threads. The creator of the
+ * runtimes closes them after the servers.
  *
- * @param clock wall clock, for messages, tokens and TTLs, not for ordering
- * @param ticker for deadlines and ages
- * @param random secure except in tests, because it generates cookies and ids; safe for all threads
- * @param metrics registry for the metrics of the servers; at most one server of each kind
- * @param tls TLS settings
- * @param flags that the process was started with
- * @param fatal called once with the reason if a server must not continue; the process must exit with status 1
+ * @param clock the wall clock, for messages, tokens and TTLs but never for ordering
+ * @param ticker the time source for deadlines and ages
+ * @param random generates cookies and ids, so it must be secure outside tests; must be thread-safe
+ * @param metrics the metrics registry, for at most one server of each type
+ * @param tls the TLS settings
+ * @param flags the flags that the process was started with
+ * @param fatal called once with the reason if a server cannot continue; the process must exit with status 1
  */
 public record ServerEnvironment(
         InstantSource clock,
@@ -34,14 +34,14 @@ public record ServerEnvironment(
         ServerTls tls,
         ProcessFlags flags,
         Consumer<String> fatal) {
-    /** An environment of servers that no command line has started. */
+    /** Creates an environment for servers that were not started from the command line. */
     public ServerEnvironment(
             InstantSource clock, Ticker ticker, RandomGenerator random, Disk disk, HttpRuntime http, RpcRuntime rpc,
             PrometheusRegistry metrics, ServerTls tls, Consumer<String> fatal) {
         this(clock, ticker, random, disk, http, rpc, metrics, tls, ProcessFlags.NONE, fatal);
     }
 
-    /** An environment without TLS. */
+    /** Creates an environment without TLS. */
     public ServerEnvironment(
             InstantSource clock, Ticker ticker, RandomGenerator random, Disk disk, HttpRuntime http, RpcRuntime rpc,
             PrometheusRegistry metrics, Consumer<String> fatal) {

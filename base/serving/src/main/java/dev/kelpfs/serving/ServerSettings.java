@@ -1,16 +1,16 @@
 package dev.kelpfs.serving;
 
 /**
- * The settings that all servers have.
+ * Settings common to all servers.
  *
- * @param ip name or address by which others reach this server; with the port it is the server's name
+ * @param ip the advertised host name or address; together with the port, it identifies the server
  */
 public record ServerSettings(String ip, Listeners listeners, SecuritySettings security) {
     public ServerSettings {
         if (ip.isEmpty()) throw new IllegalArgumentException("an advertised host is required; set one with -ip");
     }
 
-    /** Settings without token keys and white list. */
+    /** Creates settings with no token keys or white list. */
     public ServerSettings(String ip, Listeners listeners) {
         this(ip, listeners, SecuritySettings.OPEN);
     }

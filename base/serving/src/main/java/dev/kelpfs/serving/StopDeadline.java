@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Until when a server that was told to stop waits for running requests, at all its ports together. The usual time ends before containers
- * are killed, which is after ten seconds. Safe for all threads.
+ * The shutdown deadline for in-flight requests, shared by all of a server's ports. The default expires before the ten
+ * seconds after which containers are killed. Thread-safe.
  */
 final class StopDeadline {
     private static final Duration USUAL = Duration.ofSeconds(9);
-    /** For requests that come at the end of a pause before the stop. */
+    /** Extra time for requests that arrive at the end of the pre-stop delay. */
     private static final Duration AFTER_PAUSE = Duration.ofSeconds(1);
-    /** Left also when the time is over, so that short requests end. */
+    /** Minimum time granted even after the deadline, so that short requests can finish. */
     private static final Duration LEAST = Duration.ofMillis(100);
 
     private final Ticker ticker;
@@ -23,18 +23,18 @@ final class StopDeadline {
         this.ticker = ticker;
     }
 
-    /** The server goes on serving for this time before its ports close. */
+    /** Extends the deadline to cover a period during which the server keeps serving before its ports close. */
     void pauses(Duration time) {
         Duration whole = time.plus(AFTER_PAUSE);
         if (whole.compareTo(limit) > 0) limit = whole;
     }
 
-    /** The server was told to stop. Later calls do nothing. */
+    /** Starts the countdown. Idempotent. */
     void start() {
         startNanos.compareAndSet(null, ticker.nanos());
     }
 
-    /** Time for requests that still run, at least a tenth of a second. */
+    /** Returns the time remaining for in-flight requests, at least 100 ms. */
     Duration left() {
         Long start = startNanos.get();
         Duration left = start == null ? limit : limit.minus(ticker.since(start));

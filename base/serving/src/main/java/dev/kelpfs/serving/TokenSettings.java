@@ -1,12 +1,12 @@
 package dev.kelpfs.serving;
 
 /**
- * The keys of one kind of tokens.
+ * The keys for one type of token.
  *
- * @param writeKey key of tokens for writes and deletions; empty if no tokens are required
- * @param writeSeconds how long such a token is valid; 0 for ever
- * @param readKey key of tokens for reads; empty if no tokens are required
- * @param readSeconds how long such a token is valid; 0 for ever
+ * @param writeKey the key for write and delete tokens; empty if none are required
+ * @param writeSeconds write token lifetime; 0 means no expiry
+ * @param readKey the key for read tokens; empty if none are required
+ * @param readSeconds read token lifetime; 0 means no expiry
  */
 public record TokenSettings(String writeKey, int writeSeconds, String readKey, int readSeconds) {
     static final int WRITE_SECONDS = 10;
@@ -21,7 +21,7 @@ public record TokenSettings(String writeKey, int writeSeconds, String readKey, i
         }
     }
 
-    /** Keys with the default validity of tokens. */
+    /** Returns settings with the default token lifetimes. */
     public static TokenSettings of(String writeKey, String readKey) {
         return new TokenSettings(writeKey, WRITE_SECONDS, readKey, READ_SECONDS);
     }

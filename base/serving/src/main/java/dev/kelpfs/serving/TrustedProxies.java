@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Believes what a proxy says about a request only if it is on this machine, or the operator has named it. Everybody else could make
- * that up. Safe for all threads.
+ * Trusts forwarding headers only from proxies on this host or those configured by the operator, since any other client
+ * could forge them. Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Behind a proxy.
  */
@@ -34,7 +34,9 @@ public final class TrustedProxies {
     }
 
     /**
-     * @param list addresses and networks, comma separated; empty for this machine alone
+     * Parses the trusted proxy list.
+     *
+     * @param list comma-separated addresses and networks; empty to trust only this host
      * @throws IllegalArgumentException if an entry is neither
      */
     public static TrustedProxies of(String list) {
@@ -46,8 +48,9 @@ public final class TrustedProxies {
     }
 
     /**
-     * Removes the headers of proxies from a request whose peer is none that is trusted. In others, {@code X-Forwarded-For} has the client's
-     * address alone afterwards: the last one that a trusted proxy has seen. What comes before it is only what the client says.
+     * Strips forwarding headers from a request whose peer is not a trusted proxy. Otherwise, reduces
+     * {@code X-Forwarded-For} to the client's address, which is the last one observed by a trusted proxy; earlier
+     * entries are client-supplied.
      */
     public void clean(Request request) {
         clean(request.remoteAddress().getAddress(), request.headers());
@@ -85,7 +88,7 @@ public final class TrustedProxies {
         return found;
     }
 
-    /** Some proxies add the port. */
+    /** Parses an address, stripping the port that some proxies append. */
     private static Optional<InetAddress> address(String text) {
         String bare = text.startsWith("[") ? text.replaceFirst("^\\[([^]]*)].*", "$1")
                 : text.indexOf(':') == text.lastIndexOf(':') ? text.replaceFirst(":.*", "") : text;

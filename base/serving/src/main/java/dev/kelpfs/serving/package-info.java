@@ -1,10 +1,10 @@
 /**
- * The server kit: everything that all servers have in common. A server provides its routes, gRPC services and
- * components; the kit opens the ports (also on the loopback addresses), handles TLS, request ids, white list and token
- * keys, serves {@code /metrics}, and closes everything in reverse order. Start at
- * {@link dev.kelpfs.serving.Server#start}.
+ * The framework shared by all servers. A server supplies its routes, gRPC services and components; the framework opens
+ * the ports (including on loopback), handles TLS, request ids, the white list and token keys, serves {@code /metrics},
+ * and closes everything in reverse order. Start with {@link dev.kelpfs.serving.Server#start}.
  *
- * <p>A whole server:
+ * <p>A complete server:
+ *
  * <pre>{@code
  * public static Server start(NoteConfig config, ServerEnvironment environment) throws IOException {
  *     return Server.start("note server", config.server(), environment, server -> {
@@ -20,11 +20,11 @@
  * }
  * }</pre>
  *
- * <p>Components are closed in the reverse order of {@code addPart}. Add those that the ports need (stores, pools)
- * before {@code listen}, and those that must end while the ports are still open (streams, announcements) after it.
+ * <p>Components are closed in reverse order of {@code addPart}. Add those that the ports depend on (stores, pools)
+ * before {@code listen}, and those that must stop while the ports are still open (streams, announcements) after it.
  *
- * <p>This module does not depend on any kind of server. {@code dev.kelpfs.cli.server} decides which servers a process
- * runs, and converts flags and configuration files into their settings.
+ * <p>This module does not depend on any particular server. {@code dev.kelpfs.cli.server} decides which servers a
+ * process runs, and converts flags and configuration files into their settings.
  */
 @NullMarked
 package dev.kelpfs.serving;

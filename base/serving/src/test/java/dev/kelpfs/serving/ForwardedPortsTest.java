@@ -23,7 +23,7 @@ class ForwardedPortsTest {
                 ports.to(new ServerAddress("127.0.0.1", grpc.getLocalPort(), http.getLocalPort()));
                 assertThat(ask(own.http(), grpc)).isEqualTo("question, answered");
             }
-            // The server itself can have the port now.
+            // The server itself can now bind the port.
             try (ServerSocket free = new ServerSocket(own.http(), 1, InetAddress.getLoopbackAddress())) {
                 assertThat(free.isBound()).isTrue();
             }
@@ -47,7 +47,7 @@ class ForwardedPortsTest {
         return new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
     }
 
-    /** Both sides end what they say before they hear the other one out. */
+    /** Exchanges a request and a response; each side reads until the other closes its output. */
     private static String ask(int port, ServerSocket server) throws IOException {
         try (Socket client = new Socket("127.0.0.1", port)) {
             client.getOutputStream().write("question".getBytes(US_ASCII));

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 
 class ServerTest {
     private static final String HOST = "127.0.0.1";
-    /** A method that has a row in the table of rights. */
+    /** A method that has an entry in the permission table. */
     private static final MethodDescriptor<HealthCheckRequest, HealthCheckRequest> PING = HealthGrpc.getCheckMethod().toBuilder(
             HealthGrpc.getCheckMethod().getRequestMarshaller(), HealthGrpc.getCheckMethod().getRequestMarshaller())
             .setFullMethodName("master_pb.Seaweed/Ping").build();
@@ -129,7 +129,7 @@ class ServerTest {
         assertThatThrownBy(() -> get(server.address().httpPort(), "/healthz")).isInstanceOf(IOException.class);
     }
 
-    /** Containers are killed after ten seconds. */
+    /** Containers are killed ten seconds after the stop signal. */
     @Test
     void aStopThatTakesTooLongWaitsForNoRequest() throws Exception {
         Server server = start(Listeners.anywhere(HOST));

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TrustedProxiesTest {
     private final TrustedProxies proxies = TrustedProxies.of("10.0.0.7, 10.1.0.0/16");
 
-    /** The first address in the header is what the client has made up. */
+    /** The first address in the header is forged by the client. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "127.0.0.1 | 192.0.2.1, 198.51.100.7 | 198.51.100.7", "127.0.0.1 | 192.0.2.1, 198.51.100.7, 10.1.2.3 | 198.51.100.7",

@@ -5,10 +5,10 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Sends an array as the body of a request, in pieces of {@value #PIECE_BYTES} bytes. The publisher of the JDK copies all of it first, in
- * pieces of 16 KiB, and each piece costs the way through several threads.
+ * Publishes an array as a request body in pieces of {@value #PIECE_BYTES} bytes. The JDK's publisher first copies the
+ * whole array into 16 KiB pieces, each of which incurs several thread handoffs.
  *
- * @param bytes must not change while they are sent
+ * @param bytes the data, which must not be modified while it is being sent
  */
 record ArrayPublisher(byte[] bytes) implements Flow.Publisher<ByteBuffer> {
     static final int PIECE_BYTES = 128 << 10;
@@ -21,9 +21,9 @@ record ArrayPublisher(byte[] bytes) implements Flow.Publisher<ByteBuffer> {
     private static final class Pieces implements Flow.Subscription {
         private final byte[] bytes;
         private final Flow.Subscriber<? super ByteBuffer> subscriber;
-        /** Who raises it from 0 sends, until it is 0 again. */
+        /** Outstanding demand. The thread that raises it from 0 sends until it drops back to 0. */
         private final AtomicLong wanted = new AtomicLong();
-        /** Used by the thread that sends. */
+        /** Accessed only by the sending thread. */
         private int sent;
         private volatile boolean ended;
 
@@ -32,10 +32,10 @@ record ArrayPublisher(byte[] bytes) implements Flow.Publisher<ByteBuffer> {
             this.subscriber = subscriber;
         }
 
-        /** Subscribers call this from {@code onNext}, too. */
+        /** Reentrant: subscribers also call this from {@code onNext}. */
         @Override
         public void request(long count) {
-            // No array has more pieces, and the sum stays below the largest number.
+            // No array has more pieces than this, and the cap keeps the sum from overflowing.
             long more = Math.min(count, Integer.MAX_VALUE);
             if (wanted.getAndAdd(more) > 0) return;
             do {

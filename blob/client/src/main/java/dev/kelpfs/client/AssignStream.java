@@ -21,10 +21,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests file ids from one master over one gRPC stream; responses come in the order of the requests. When the stream
- * ends, the first waiting request fails with the reason, and the others with CANCELLED, after which they may be
- * repeated; the next request opens another stream. At most {@value #MAX_WAITING} requests wait. Safe for all threads;
- * every call blocks.
+ * Requests file ids from one master over a single gRPC stream; responses arrive in request order. When the stream ends,
+ * the oldest pending request fails with the cause and the rest fail with CANCELLED, which is safe to retry. The next
+ * request opens a new stream. At most {@value #MAX_WAITING} requests may be pending. Thread-safe; every call blocks.
  *
  * <p>Source: docs/protocol/master.md, Assigning over gRPC.
  */
@@ -32,20 +31,24 @@ final class AssignStream implements AutoCloseable {
     private static final int MAX_WAITING = 1000;
 
     private final Supplier<SeaweedStub> stubs;
-    /** Guarded by this. */
     @GuardedBy("this")
     private @Nullable Session session;
 
-    /** @param stubs makes one for each stream */
+    /**
+     * Creates an assign stream.
+     *
+     * @param stubs supplies a stub for each new stream
+     */
     AssignStream(Supplier<SeaweedStub> stubs) {
         this.stubs = stubs;
     }
 
     /**
-     * Sends one request and waits for its response.
+     * Sends a request and blocks for its response.
      *
-     * @throws StatusRuntimeException RESOURCE_EXHAUSTED if the master is overloaded or too many requests wait here;
-     *     CANCELLED if the stream ended before the master handled the request; any other status is the master's refusal
+     * @throws StatusRuntimeException RESOURCE_EXHAUSTED if the master is overloaded or too many requests are pending;
+     *     CANCELLED if the stream ended before the master handled the request; any other status is a rejection by the
+     *     master
      */
     AssignResponse ask(AssignRequest request, Duration limit) {
         Session open;
@@ -84,10 +87,9 @@ final class AssignStream implements AutoCloseable {
         if (session == ended) session = null;
     }
 
-    /** One stream and the requests that wait for their responses. */
+    /** One stream and its pending requests. */
     private static final class Session implements ClientResponseObserver<AssignRequest, AssignResponse> {
         private final AssignStream owner;
-        // All guarded by this.
         @GuardedBy("this")
         private final Deque<CompletableFuture<AssignResponse>> waiting = new ArrayDeque<>();
         @GuardedBy("this")
@@ -133,7 +135,7 @@ final class AssignStream implements AutoCloseable {
                 sessionEnded = true;
                 open = call;
             }
-            // The end of the stream completes the waiting requests.
+            // Closing the stream fails the pending requests.
             if (open != null) open.cancel(reason, null);
         }
 

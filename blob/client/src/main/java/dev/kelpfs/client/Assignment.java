@@ -7,12 +7,12 @@ import java.util.List;
 /**
  * File ids that the master has reserved for this client, and the servers that hold their volume.
  *
- * @param first the first id as the master gave it
- * @param index selects one of the ids, 0 for the first
- * @param count number of reserved ids
- * @param servers the volume servers, the one to write to first
- * @param token authorises the write if the cluster requires tokens; else empty
- * @param placement the placement of the request; used again for the chunks of a large file
+ * @param first the first id, as returned by the master
+ * @param index the zero-based index of the selected id
+ * @param count the number of reserved ids
+ * @param servers the volume servers, with the write target first
+ * @param token the write token, or empty if the cluster requires none
+ * @param placement the requested placement, reused for the chunks of a large file
  */
 public record Assignment(FileId first, long index, long count, List<Location> servers, String token, Placement placement) {
     public Assignment {
@@ -23,13 +23,13 @@ public record Assignment(FileId first, long index, long count, List<Location> se
         }
     }
 
-    /** The selected id, in canonical form. */
+    /** Returns the selected id in canonical form. */
     public FileId id() {
         NeedleKey key = first.key().plus(index);
         return new FileId(first.volume(), key, first.cookie());
     }
 
-    /** The same ids with another one selected: {@code at(2)} is the third. */
+    /** Returns a copy with a different id selected; {@code at(2)} selects the third. */
     public Assignment at(long otherIndex) {
         return new Assignment(first, otherIndex, count, servers, token, placement);
     }
@@ -39,8 +39,8 @@ public record Assignment(FileId first, long index, long count, List<Location> se
     }
 
     /**
-     * The selected id for a URL. The token was signed for the first id, so the others are written as the first id and
-     * their distance from it.
+     * Returns the selected id for use in a URL. The token is signed for the first id, so the others are written as the
+     * first id plus a delta.
      */
     public String path() {
         return index == 0 ? first.toString() : first + "_" + index;

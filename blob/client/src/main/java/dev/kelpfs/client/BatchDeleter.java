@@ -23,11 +23,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Deletes many files with few requests: each server gets one request for up to {@value #MAX_BATCH} of its files, all
- * servers at the same time. Files with chunks, and files on servers that do not support or permit this, are deleted one
- * by one. Safe for all threads; every call blocks.
+ * Deletes files in batches: each server receives one request per {@value #MAX_BATCH} files, and all servers are called
+ * concurrently. Chunked files, and files on servers that do not support or permit batch deletes, are deleted
+ * individually. Thread-safe; every call blocks.
  *
- * <p>Source: docs/protocol/volume-server.md, Deleting in batches.
+ * <p>Source: docs/protocol/volume-server.md, Batch deletes.
  */
 final class BatchDeleter {
     private static final int MAX_BATCH = 1000;
@@ -54,7 +54,7 @@ final class BatchDeleter {
         this.threads = threads;
     }
 
-    /** Result for one file so far, in rising order: the worst result of all servers counts. */
+    /** The result for one file so far, in increasing severity. The worst result across all servers wins. */
     private enum Verdict {
         MISSING,
         DELETED,
@@ -62,7 +62,7 @@ final class BatchDeleter {
         FAILED
     }
 
-    /** Collects the results of all servers. Safe for all threads. */
+    /** Collects the results from all servers. Thread-safe. */
     private static final class Verdicts {
         private final Map<FileId, Verdict> verdicts = new ConcurrentHashMap<>();
         private final Map<FileId, String> reasons = new ConcurrentHashMap<>();
@@ -73,7 +73,7 @@ final class BatchDeleter {
         }
     }
 
-    /** One outcome for each id, in the order of the ids; duplicates are removed. */
+    /** Deletes the files and returns one outcome per distinct id, in input order. */
     List<DeleteOutcome> delete(Collection<FileId> ids) throws KelpException {
         Set<FileId> distinctIds = new LinkedHashSet<>(ids);
         if (volumes.isThroughFiler()) return distinctIds.stream().map(this::oneByOne).toList();
@@ -91,8 +91,8 @@ final class BatchDeleter {
     private Map<Location, List<FileId>> byServer(Set<FileId> ids, Verdicts verdicts) throws KelpException {
         Set<VolumeId> volumeIds = new LinkedHashSet<>();
         ids.forEach(id -> volumeIds.add(id.volume()));
-        // Always asks the masters: cached locations may be old, and a server that no longer has a volume would report
-        // its files as missing.
+        // Always query the masters: cached locations may be stale, and a server that no longer has a volume would
+        // report its files as missing.
         MasterClient.VolumeLookup lookup = masters.locateAll(volumeIds);
         Map<Location, List<FileId>> byServer = new LinkedHashMap<>();
         for (FileId id : ids) {

@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads large parts of files in plain text over blocking sockets, whose bytes go straight to the array of the reader. The client of
- * {@code java.net.http} passes every 16 KiB from thread to thread, which is half as fast, and a fourth in a young process.
+ * Reads large file ranges over blocking plaintext sockets, directly into the reader's array. The {@code java.net.http}
+ * client hands every 16 KiB between threads, which halves throughput, or cuts it to a quarter before JIT warm-up.
  *
- * <p>Not for small reads: the JDK keeps only five idle connections to a server, and many readers would open new ones all the time.
- * Safe for all threads.
+ * <p>Not suitable for small reads: the JDK keeps only five idle connections per server, so many readers would
+ * constantly open new ones. Thread-safe.
  */
 final class BlockingReads {
     static final int LEAST_BYTES = 1 << 20;
@@ -33,9 +33,9 @@ final class BlockingReads {
     /**
      * Sends a GET request.
      *
-     * @param request its timeout is that for the start of the response
-     * @param pause longest pause in the body
-     * @throws HttpTimeoutException if the response does not begin in time
+     * @param request the request; its timeout applies to the start of the response
+     * @param idleTimeout maximum gap while reading the body
+     * @throws HttpTimeoutException if the response does not start in time
      */
     static Response get(HttpRequest request, Duration connectTimeout, Duration pause) throws IOException {
         requireNoInterrupt();
@@ -44,9 +44,9 @@ final class BlockingReads {
         connection.setConnectTimeout(millis(TimeLimit.shorter(limit, connectTimeout)));
         connection.setReadTimeout(millis(limit));
         connection.setUseCaches(false);
-        // Small reads do it, too, and the program around this client may have switched it off for all connections.
+        // Small reads follow redirects too, and the host application may have disabled that globally.
         connection.setInstanceFollowRedirects(true);
-        // The program around this client may have one for other servers.
+        // The host application may have installed a default authenticator for other servers.
         connection.setAuthenticator(NOBODY);
         connection.setRequestProperty("Accept", "*/*");
         request.headers().map().forEach((name, values) -> connection.setRequestProperty(name, values.get(0)));
@@ -66,30 +66,30 @@ final class BlockingReads {
 
     private static HttpHeaders headers(HttpURLConnection connection) {
         Map<String, List<String>> headers = new HashMap<>(connection.getHeaderFields());
-        // The status line.
+        // The null key holds the status line.
         headers.remove(null);
         return HttpHeaders.of(headers, (name, value) -> true);
     }
 
-    /** At least one, as 0 would be no limit. */
+    /** Converts a timeout to milliseconds, at least 1 because 0 would mean no timeout. */
     private static int millis(Duration limit) {
         return (int) Math.max(1, Math.min(Integer.MAX_VALUE, limit.toMillis()));
     }
 
-    /** Blocking sockets do not notice an interrupt by themselves. */
+    /** Checks for an interrupt explicitly, because blocking sockets ignore them. */
     private static void requireNoInterrupt() throws InterruptedIOException {
         if (Thread.currentThread().isInterrupted()) throw new InterruptedIOException("read was interrupted");
     }
 
     /**
-     * Fails if the connection ends before the body, which {@link HttpURLConnection} takes for the end of the body. The timeout of the
-     * socket stays that of the response, so it may pass several times in one pause.
+     * A body stream that detects truncation, which {@link HttpURLConnection} treats as a normal EOF. The socket keeps
+     * the response timeout, so that may elapse several times within one idle timeout.
      */
     static final class Body extends InputStream {
         private final InputStream in;
         private final Duration socketTimeout;
         private final Duration pause;
-        /** -1 if the length is not known. */
+        /** Remaining bytes, or -1 if the length is unknown. */
         private long left;
         private boolean closed;
 
@@ -124,7 +124,7 @@ final class BlockingReads {
                     return in.read(to, offset, length);
                 } catch (SocketTimeoutException silent) {
                     waited = waited.plus(socketTimeout);
-                    // Without a length the body comes in HTTP chunks, whose reader gives up after a timeout.
+                    // Without a length the body uses chunked encoding, whose reader cannot resume after a timeout.
                     boolean isOver = left < 0 || waited.compareTo(pause) >= 0;
                     if (isOver) throw new IOException("no data received for " + waited.toMillis() + " ms", silent);
                 }

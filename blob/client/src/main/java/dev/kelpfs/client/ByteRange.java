@@ -1,29 +1,29 @@
 package dev.kelpfs.client;
 
 /**
- * Which bytes of a file to read. Use {@link #from}, {@link #of} or {@link #last}.
+ * A byte range to read from a file. Use {@link #from}, {@link #of} or {@link #last}.
  *
  * @param header the text after {@code bytes=} in the {@code Range} header
  */
 public record ByteRange(String header) {
-    /** Everything from an offset on. */
+    /** Returns the range from an offset to the end of the file. */
     public static ByteRange from(long offset) {
         return new ByteRange(checked(offset) + "-");
     }
 
-    /** {@code bytes} bytes from an offset on; fewer if the file ends before. */
+    /** Returns the range of {@code bytes} bytes starting at an offset, or fewer if the file ends first. */
     public static ByteRange of(long offset, long bytes) {
         if (bytes <= 0) throw new IllegalArgumentException("range length must be at least 1, got " + bytes);
         return new ByteRange(checked(offset) + "-" + (Math.addExact(offset, bytes) - 1));
     }
 
-    /** The last {@code bytes} bytes; the whole file if it is shorter. */
+    /** Returns the range of the last {@code bytes} bytes, or the whole file if it is shorter. */
     public static ByteRange last(long bytes) {
         if (bytes <= 0) throw new IllegalArgumentException("range length must be at least 1, got " + bytes);
         return new ByteRange("-" + bytes);
     }
 
-    /** Whether it can have so many bytes, and says so itself. */
+    /** Returns whether the range has an explicit length of at least the given number of bytes. */
     boolean hasAtLeast(long bytes) {
         int dash = header.indexOf('-');
         try {

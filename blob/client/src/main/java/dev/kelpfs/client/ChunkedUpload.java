@@ -15,18 +15,18 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Uploads one large file. Reads the chunks one after the other, stores them in parallel under ids of their own, and
- * stores their list last, so that no reader sees an incomplete file. If anything fails, deletes the chunks stored so
- * far. Used by one thread, once.
+ * Uploads one large file. Reads the chunks sequentially, stores them in parallel under separate ids, and stores the
+ * manifest last, so that readers never see a partial file. On failure, deletes the chunks stored so far. Single use;
+ * not thread-safe.
  */
 final class ChunkedUpload {
-    /** Stores the chunk manifest under the id of the file. */
+    /** Stores the chunk manifest under the file's id. */
     @FunctionalInterface
     interface LastStep {
         StoredFile store(Piece manifest) throws KelpException;
     }
 
-    /** Deletes a stored chunk if a server can be reached. */
+    /** Deletes stored chunks on a best-effort basis. */
     @FunctionalInterface
     interface Discard {
         void files(List<FileId> ids);
@@ -51,8 +51,10 @@ final class ChunkedUpload {
     }
 
     /**
-     * @param begun the first bytes of the content, already read from the stream
-     * @param expectedBytes length of the content; -1 if unknown
+     * Uploads the file.
+     *
+     * @param prefix the first bytes of the content, already read from the stream
+     * @param expectedBytes the content length, or -1 if unknown
      */
     StoredFile store(NewFile file, byte[] begun, InputStream rest, long expectedBytes, LastStep lastStep) throws KelpException {
         try {

@@ -7,24 +7,25 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Options of a client. Immutable; each {@code with} method returns a changed copy.
+ * Client options. Immutable; each {@code with} method returns a modified copy.
  *
- * @param masters addresses of masters; one is enough, all are better
- * @param retryTimeout how long an operation is retried while servers cannot be reached
- * @param requestTimeout limit for the response to one request; for a pause within its body it is 30 seconds, if this is longer
+ * @param masters master addresses; one is sufficient, but listing all is recommended
+ * @param retryTimeout how long an operation is retried while servers are unreachable
+ * @param requestTimeout timeout for the response to one request; also the maximum gap within a response body, capped at
+ *     30 seconds
  * @param chunks how large files are split
- * @param habits how the client asks masters and chooses servers
- * @param ticker monotonic time
- * @param tls which connections are encrypted
+ * @param behavior how the client queries masters and selects servers
+ * @param ticker the monotonic time source
+ * @param tls the TLS settings
  */
 public record ClientOptions(
         List<ServerAddress> masters, Duration retryTimeout, Duration requestTimeout, Chunks chunks, Behavior habits, Ticker ticker,
         ClientTls tls) {
     /**
-     * How large files are split.
+     * Controls how large files are split.
      *
-     * @param bytes a file larger than this is stored in chunks of this size; 0 stores every file in one piece
-     * @param parallel how many chunks of one file are uploaded at the same time, each held in memory
+     * @param bytes the chunk size, above which files are split; 0 disables chunking
+     * @param parallel the number of chunks of one file uploaded concurrently, each held in memory
      */
     public record Chunks(int bytes, int parallel) {
         public Chunks {
@@ -36,17 +37,19 @@ public record ClientOptions(
     }
 
     /**
-     * How the client asks masters and chooses servers.
+     * Controls how the client queries masters and selects servers.
      *
-     * @param follow keep a stream to the leader open, which reports all volume locations, so that no lookups are
-     *     needed; costs memory for every volume of the cluster, so it is for programs that run longer than a moment
-     * @param assignByStream request ids over one stream instead of by single calls; cheaper, but responses come in
-     *     order, so that a request that must wait delays those after it
-     * @param publicUrls reach volume servers by their public addresses
-     * @param dataCenter read from servers there first; empty for no preference
-     * @param readDeleted read deleted files too, until a vacuum has removed them
-     * @param filer {@code host:port} of a filer that passes requests on to the volume servers; empty to reach them directly
-     * @param sharesPatience whether the retry timeout begins with an outage of the masters, not with each request
+     * @param follow whether to keep a stream open to the leader that reports all volume locations, avoiding lookups;
+     *     uses memory for every volume in the cluster, so it suits long-running applications
+     * @param assignByStream whether to request ids over one stream instead of individual calls; cheaper, but responses
+     *     are ordered, so a slow request delays later ones
+     * @param publicUrls whether to reach volume servers by their public addresses
+     * @param dataCenter the preferred data center for reads, or empty for no preference
+     * @param readDeleted whether to read deleted files that have not been vacuumed yet
+     * @param filer {@code host:port} of a filer that proxies requests to the volume servers, or empty to connect
+     *     directly
+     * @param sharesRetryTimeout whether the retry timeout runs from the start of a master outage rather than from each
+     *     request
      */
     public record Behavior(
             boolean follow, boolean assignByStream, boolean publicUrls, String dataCenter, boolean readDeleted, String filer,
@@ -56,7 +59,7 @@ public record ClientOptions(
 
     private static final int MAX_PARALLEL = 64;
     private static final Duration ONE_QUESTION = Duration.ofSeconds(3);
-    /** Masters of SeaweedFS need up to eleven seconds, those of Kelp one or two. */
+    /** Time allowed for master failover. SeaweedFS masters need up to eleven seconds, and Kelp masters one or two. */
     private static final Duration FAILOVER = Duration.ofSeconds(12);
     private static final Chunks DEFAULT_CHUNKS = new Chunks(4 << 20, 4);
 
@@ -68,13 +71,13 @@ public record ClientOptions(
         }
     }
 
-    /** Everything in plain text. */
+    /** Creates options without TLS. */
     public ClientOptions(
             List<ServerAddress> masters, Duration retryTimeout, Duration requestTimeout, Chunks chunks, Behavior habits, Ticker ticker) {
         this(masters, retryTimeout, requestTimeout, chunks, habits, ticker, ClientTls.NONE);
     }
 
-    /** Retries for 30 seconds and chunks of 4 MiB, like clients of SeaweedFS. */
+    /** Returns the defaults, which match SeaweedFS clients: 30 seconds of retries and 4 MiB chunks. */
     public static ClientOptions of(List<ServerAddress> masters) {
         return new ClientOptions(
                 masters, Duration.ofSeconds(30), Duration.ofSeconds(60), DEFAULT_CHUNKS, Behavior.USUAL, Ticker.system());
@@ -93,7 +96,7 @@ public record ClientOptions(
         return new ClientOptions(masters, retryTimeout, limit, chunks, habits, ticker, tls);
     }
 
-    /** Files above {@code bytes} are stored in chunks of that size; 0 stores every file in one piece. */
+    /** Sets the chunk size, above which files are split; 0 disables chunking. */
     public ClientOptions withChunksOf(int bytes) {
         return new ClientOptions(
                 masters, retryTimeout, requestTimeout, new Chunks(bytes, chunks.parallel()), habits, ticker, tls);
@@ -104,7 +107,7 @@ public record ClientOptions(
                 masters, retryTimeout, requestTimeout, new Chunks(chunks.bytes(), parallel), habits, ticker, tls);
     }
 
-    /** For short programs: looks volumes up instead of following the master. */
+    /** Looks up volumes on demand instead of following the master. Suited to short-lived applications. */
     public ClientOptions withoutFollowing() {
         return with(new Behavior(
                 false, habits.assignByStream(), habits.publicUrls(), habits.dataCenter(), habits.readDeleted(), habits.filer(),
@@ -123,7 +126,7 @@ public record ClientOptions(
                 habits.sharesPatience()));
     }
 
-    /** Reads from servers of this data center first. */
+    /** Prefers servers in the given data center for reads. */
     public ClientOptions near(String dataCenter) {
         return with(new Behavior(
                 habits.follow(), habits.assignByStream(), habits.publicUrls(), dataCenter, habits.readDeleted(), habits.filer(),
@@ -131,8 +134,8 @@ public record ClientOptions(
     }
 
     /**
-     * Reads also files that were deleted, until a vacuum has removed them: for servers that keep ids in a catalogue of their
-     * own, where a reader may have looked an id up a moment before the file was replaced.
+     * Also reads deleted files that have not been vacuumed yet. Intended for servers that keep ids in a separate
+     * catalog, where a reader may look up an id just before the file is replaced.
      */
     public ClientOptions withDeletedFiles() {
         return with(new Behavior(
@@ -140,13 +143,17 @@ public record ClientOptions(
                 habits.sharesPatience()));
     }
 
-    /** For questions whose answer can be that no master is there: asks each master once, for three seconds at most. */
+    /**
+     * Tries each master once, for at most three seconds. Intended for probes where "no master is reachable" is a valid
+     * result.
+     */
     public ClientOptions askingOnce() {
         return withoutFollowing().withRetryTimeout(Duration.ZERO).withRequestTimeout(ONE_QUESTION);
     }
 
     /**
-     * For servers whose own clients wait: operations are tried again while a master fails over, but later in an outage they fail at once.
+     * Tunes retries for servers with waiting clients: operations are retried during a master failover, but fail fast
+     * later in an outage.
      */
     public ClientOptions forServer() {
         return withRetryTimeout(FAILOVER).with(new Behavior(
@@ -155,15 +162,15 @@ public record ClientOptions(
     }
 
     /**
-     * Reads, stores and deletes files through a filer, for clients that reach nothing else. They cannot ask masters for ids, so they need
-     * those of the filer.
+     * Reads, stores and deletes files through a filer, for clients that cannot reach any other server. Such clients
+     * must get file ids from the filer rather than from a master.
      */
     public ClientOptions through(ServerAddress filer) {
         return with(new Behavior(
                 false, false, false, habits.dataCenter(), habits.readDeleted(), filer.http(), habits.sharesPatience()));
     }
 
-    /** For clusters that take encrypted connections only. */
+    /** Sets the TLS settings, for clusters that require encrypted connections. */
     public ClientOptions withTls(ClientTls changed) {
         return new ClientOptions(masters, retryTimeout, requestTimeout, chunks, habits, ticker, changed);
     }

@@ -18,11 +18,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Whether files with data can be served: a volume server must be connected to the masters. While no master answers, one of those that were
- * known must, because reads go on without masters. Safe for all threads; a call takes some seconds at most.
+ * Checks whether file data can be served, which requires a volume server connected to the masters. While no master
+ * responds, it is enough that a previously known volume server does, because reads continue without masters.
+ * Thread-safe; a call takes at most a few seconds.
  */
 public final class ClusterReadiness implements Supplier<Optional<String>> {
-    /** Anybody may ask, and the masters should not notice. */
+    /** How long a result is cached. Probes are unauthenticated and must not put load on the masters. */
     private static final Duration VALID = Duration.ofSeconds(2);
     private static final int MOST_ASKED = 3;
     private static final int SECONDS_FOR_ANSWER = 1;
@@ -30,7 +31,7 @@ public final class ClusterReadiness implements Supplier<Optional<String>> {
     private final KelpClient masters;
     private final RpcChannels channels;
     private final Ticker ticker;
-    /** Guarded by this, as all below. */
+    /** This field and the following are guarded by {@code this}. */
     @GuardedBy("this")
     private List<ServerAddress> volumeServers = List.of();
     @GuardedBy("this")
@@ -40,14 +41,18 @@ public final class ClusterReadiness implements Supplier<Optional<String>> {
     @GuardedBy("this")
     private boolean isChecked;
 
-    /** @param masters a client that gives up soon ({@link ClientOptions#askingOnce}) */
+    /**
+     * Creates the check.
+     *
+     * @param masters a client that fails fast ({@link ClientOptions#withSingleAttempt})
+     */
     public ClusterReadiness(KelpClient masters, RpcChannels channels, Ticker ticker) {
         this.masters = masters;
         this.channels = channels;
         this.ticker = ticker;
     }
 
-    /** Why no file with data can be served; empty if some can. */
+    /** Returns the reason that no file data can be served, or empty if some can. */
     @Override
     public synchronized Optional<String> get() {
         if (!isChecked || ticker.since(checkedNanos).compareTo(VALID) > 0) {

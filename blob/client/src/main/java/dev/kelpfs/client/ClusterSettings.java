@@ -1,10 +1,10 @@
 package dev.kelpfs.client;
 
 /**
- * Settings of the masters that matter to clients.
+ * The master settings that are relevant to clients.
  *
- * @param defaultReplication replication of files whose placement has none, such as {@code 001}
- * @param volumeSizeLimitMebibytes size at which a volume takes no more files
- * @param leader the leading master; empty if there is none now
+ * @param defaultReplication the replication used when a placement specifies none, such as {@code 001}
+ * @param volumeSizeLimitMebibytes the size at which a volume stops accepting files
+ * @param leader the current leader, or empty if there is none
  */
 public record ClusterSettings(String defaultReplication, long volumeSizeLimitMebibytes, String leader) {}

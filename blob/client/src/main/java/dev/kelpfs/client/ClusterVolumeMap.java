@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The locations of all volumes of a cluster, for servers that answer lookups themselves. A stream from the leader keeps
- * them current, and they remain when no master can be reached. A volume that is missing here may be new, so ask the
- * masters before you report that it does not exist. Safe for all threads. Safe for all threads.
+ * The locations of all volumes in a cluster, for servers that serve lookups themselves. A stream from the leader keeps
+ * them up to date, and they are retained while no master is reachable. A missing volume may simply be new, so query the
+ * masters before reporting that it does not exist. Thread-safe.
  *
- * <p>Source: docs/protocol/master.md, Following volume locations, Location cache of clients.
+ * <p>Source: docs/protocol/master.md, Watching volume locations, Client location cache.
  */
 public final class ClusterVolumeMap implements AutoCloseable {
     private final VolumeLocationMap map = new VolumeLocationMap(KelpClient.MAX_FOLLOWED_VOLUMES);
@@ -23,10 +23,10 @@ public final class ClusterVolumeMap implements AutoCloseable {
     private final MasterClient masters;
 
     /**
-     * The masters' answer to a lookup; a volume that they do not know is in neither map.
+     * The result of a master lookup. Unknown volumes are in neither map.
      *
-     * @param found the servers of a volume, at least one each
-     * @param away for volumes that exist but cannot be reached now, the reason
+     * @param found the servers of each volume, at least one each
+     * @param unavailable the reason, for each volume that exists but is currently unreachable
      */
     public record LookupResult(Map<VolumeId, List<Location>> found, Map<VolumeId, String> away) {
         public LookupResult {
@@ -36,12 +36,12 @@ public final class ClusterVolumeMap implements AutoCloseable {
     }
 
     /**
-     * How the masters list a follower.
+     * The identity under which a follower registers with the masters.
      *
-     * @param kind client type
-     * @param group of filers; empty for none
-     * @param address {@code host:port}, or with both ports
-     * @param store signature of the store with a filer's names; 0 for none
+     * @param kind the client type
+     * @param group the filer group, or empty if none
+     * @param address {@code host:port}, optionally with the gRPC port
+     * @param store the signature of a filer's metadata store, or 0 if none
      */
     public record Member(String kind, String group, String address, int store) {}
 
@@ -53,49 +53,49 @@ public final class ClusterVolumeMap implements AutoCloseable {
     }
 
     /**
-     * Starts to follow the leader; returns at once, whether or not a master runs.
+     * Starts following the leader. Returns immediately, even if no master is running.
      *
-     * @param kind client type to report to the masters; one that they do not count among their members
-     * @param self {@code host:port} of the follower
-     * @param channels owned by the caller, and closed after this
+     * @param kind the client type to report; must be one that masters do not count as a cluster member
+     * @param self the follower's {@code host:port}
+     * @param channels owned by the caller, and closed after this map
      */
     public static ClusterVolumeMap follow(ClientOptions options, String kind, String self, RpcChannels channels) {
         return register(options, new Member(kind, "", self, 0), channels);
     }
 
-    /** The same for a member of a group. */
+    /** Like {@link #follow}, but registers as a member of a group. */
     public static ClusterVolumeMap register(ClientOptions options, Member self, RpcChannels channels) {
         ClusterVolumeMap made = new ClusterVolumeMap(options, self, channels);
         made.follower.start();
         return made;
     }
 
-    /** The known servers of a volume; never waits. */
+    /** Returns the known servers of a volume without blocking. */
     public List<Location> known(VolumeId volume) {
         return map.find(volume);
     }
 
     /**
-     * Looks volumes up at the masters; waits for the answer.
+     * Looks up volumes on the masters, blocking for the response.
      *
-     * @throws KelpException if none of them answered within the {@code retryTimeout} of the options
+     * @throws KelpException if no master responded within the configured {@code retryTimeout}
      */
     public LookupResult ask(Collection<VolumeId> volumes) throws KelpException {
         MasterClient.VolumeLookup lookup = masters.locateAll(volumes);
         return new LookupResult(lookup.found(), lookup.away());
     }
 
-    /** True once a leader has sent all its locations; stays true when no master can be reached. */
+    /** Returns whether a leader has sent all its locations. Remains true while no master is reachable. */
     public boolean isComplete() {
         return follower.isComplete();
     }
 
-    /** The master that is followed now. */
+    /** Returns the master that is currently being followed. */
     public Optional<ServerAddress> leader() {
         return follower.leader();
     }
 
-    /** How many volumes are known, erasure coded ones included. */
+    /** Returns the number of known volumes, including erasure-coded ones. */
     public int volumes() {
         return map.size();
     }

@@ -5,20 +5,20 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 
-/** Bytes to be stored. */
+/** The content to store. */
 sealed interface Content {
-    /** Bytes whose number is known and that can be read again, from any place, by several threads. */
+    /** Content of known length that can be reread from any offset, by multiple threads. */
     non-sealed interface Repeatable extends Content {
         long bytes();
 
-        /** The bytes from an offset on; the caller closes. */
+        /** Opens a stream starting at an offset. The caller must close it. */
         InputStream open(long offset) throws IOException;
     }
 
-    /** Bytes that come once, until they end. */
+    /** Content that can be read only once, to its end. */
     record Once(InputStream in) implements Content {}
 
-    /** Bytes in memory. */
+    /** In-memory content. */
     record InMemory(byte[] array) implements Repeatable {
         @Override
         public long bytes() {

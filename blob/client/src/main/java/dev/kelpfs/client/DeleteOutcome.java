@@ -2,16 +2,16 @@ package dev.kelpfs.client;
 
 import dev.kelpfs.core.FileId;
 
-/** The result for one file of a batch delete. */
+/** The outcome for one file in a batch delete. */
 public sealed interface DeleteOutcome {
     FileId id();
 
-    /** The file was deleted, with all its copies and chunks. */
+    /** The file was deleted, including all replicas and chunks. */
     record Deleted(FileId id) implements DeleteOutcome {}
 
-    /** There was no such file. */
+    /** The file did not exist. */
     record Missing(FileId id) implements DeleteOutcome {}
 
-    /** The file, or a copy of it, may still exist. The delete can safely be repeated. */
+    /** The file or one of its replicas may still exist. The delete is safe to retry. */
     record Failed(FileId id, String reason) implements DeleteOutcome {}
 }

@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Reports volume servers that failed a write to a master, so that the leader checks them at once instead of assigning
- * them to the next client. Reports are sent in the background and may be lost. A server is reported once a second at
- * most; masters that do not know the call, those of SeaweedFS, are not called again. Safe for all threads.
+ * Reports volume servers that failed a write, so that the leader probes them immediately instead of assigning them to
+ * the next client. Reports are asynchronous and best effort. Each server is reported at most once a second, and masters
+ * that do not support the call (SeaweedFS masters) are not called again. Thread-safe.
  */
 final class FailedWriteReporter {
     private static final int MAX_RUNNING = 4;
@@ -33,20 +33,27 @@ final class FailedWriteReporter {
     private final RpcChannels channels;
     private final Ticker ticker;
     private final Semaphore permits = new Semaphore(MAX_RUNNING);
-    /** Addresses of masters that do not know the call. */
+    /** Addresses of masters that do not support the call. */
     private final Set<String> unsupportedMasters = ConcurrentHashMap.newKeySet();
-    /** Time of the last report of each server, kept while it must not be reported again. Guarded by itself. */
+    /** Time of each server's last report, kept while further reports are suppressed. */
     @GuardedBy("reported")
     private final Map<String, Long> reported = new HashMap<>();
 
-    /** @param master supplies the master to report to: the leader, or a follower that forwards the report */
+    /**
+     * Creates a reporter.
+     *
+     * @param master supplies the master to report to: the leader, or a follower that forwards the report
+     */
     FailedWriteReporter(Supplier<ServerAddress> master, RpcChannels channels, Ticker ticker) {
         this.master = master;
         this.channels = channels;
         this.ticker = ticker;
     }
 
-    /** Reports a failed write if the server may be down; not after a refusal (4xx), which shows that it runs. */
+    /**
+     * Reports a failed write if the server may be down. A 4xx response is not reported, because it proves that the
+     * server is up.
+     */
     void failed(Location server, KelpException failure) {
         if (failure.httpStatus().orElse(SERVER_ERRORS) < SERVER_ERRORS || Thread.currentThread().isInterrupted()) return;
         ServerAddress to = master.get();
@@ -64,7 +71,7 @@ final class FailedWriteReporter {
         }
     }
 
-    /** Releases the permit when the report has ended. */
+    /** Releases the permit when the report completes. */
     private final class Reporting implements StreamObserver<FailedWriteNoted> {
         private final ServerAddress to;
 

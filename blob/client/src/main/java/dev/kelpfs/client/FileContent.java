@@ -7,33 +7,37 @@ import java.io.OutputStream;
 import java.util.OptionalLong;
 
 /**
- * The open result of a read. Close it, even if not everything was read. If the server fails during the read, the rest
- * is read from another server that holds the file; a read fails only if there is none.
+ * An open read, which must be closed even if it was not fully consumed. If the server fails mid-read, the remainder is
+ * fetched from another replica; the read fails only if there is none.
  *
- * @param info metadata of the file
- * @param offset where in the file the body begins
- * @param bytes length of the body, if the server sent it
- * @param body the bytes; not safe for several threads
+ * @param info the file's metadata
+ * @param offset the offset in the file at which the body starts
+ * @param bytes the body length, if the server sent it
+ * @param body the data; not thread-safe
  */
 public record FileContent(FileInfo info, long offset, OptionalLong bytes, InputStream body) implements Closeable {
-    /** The content type; empty if the server named none. */
+    /** Returns the content type, or the empty string if the server sent none. */
     public String mime() {
         return info.mime();
     }
 
-    /** Checksum of the stored bytes in 8 hex digits; empty if the server named none. */
+    /** Returns the checksum of the stored bytes as 8 hex digits, or the empty string if the server sent none. */
     public String etag() {
         return info.etag();
     }
 
-    /** Reads all of it into memory and closes. */
+    /** Reads the entire body into memory and closes it. */
     public byte[] readAll() throws IOException {
         try (InputStream in = body) {
             return in.readAllBytes();
         }
     }
 
-    /** Copies all of it and closes the body, not {@code to}. @return how many bytes that were */
+    /**
+     * Copies the entire body to {@code to}, then closes the body but not {@code to}.
+     *
+     * @return the number of bytes copied
+     */
     public long copyTo(OutputStream to) throws IOException {
         try (InputStream in = body) {
             return in.transferTo(to);

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Deletes single files. The server that gets the request forwards it to the other replicas. If that fails half-way,
- * each server is asked directly, because one that has deleted its replica answers "not found" without asking the
- * others. While a server reports overload, the delete is retried after pauses, see {@link RetryPolicy}. Safe for all
- * threads; every call blocks.
+ * Deletes individual files. The receiving server forwards the request to the other replicas. If that fails partway,
+ * each server is called directly, because a server that has already deleted its replica returns "not found" without
+ * forwarding. While a server reports overload, the delete is retried with backoff; see {@link RetryPolicy}.
+ * Thread-safe; every call blocks.
  */
 final class FileDeletes {
     private static final int UNAUTHORIZED = 401;
@@ -29,13 +29,17 @@ final class FileDeletes {
         this.tokens = tokens;
     }
 
-    /** @return false if there was none */
+    /**
+     * Deletes a file.
+     *
+     * @return false if it did not exist
+     */
     boolean delete(FileId id) throws KelpException {
         long startNanos = options.ticker().nanos();
         RetryPolicy rule = new RetryPolicy(options.retryTimeout());
         for (int round = 1; ; round++) {
             try {
-                // After a failed round, a replica may be deleted although no server reported it.
+                // After a failed round, a replica may have been deleted even though no server reported it.
                 return deleteWithRetry(id, round > 1);
             } catch (KelpException failed) {
                 Optional<Duration> wait = failed.isOverload()
@@ -62,7 +66,7 @@ final class FileDeletes {
                     failure = Optional.of(failed);
                 }
             }
-            // After a failure, the replica may have been deleted although no server reported it.
+            // After a failure, the replica may have been deleted even though no server reported it.
             if (failure.isEmpty() && (deleted || anyFailure)) return true;
             if (round == ROUNDS) {
                 if (failure.isPresent()) throw failure.get();
@@ -76,7 +80,11 @@ final class FileDeletes {
         }
     }
 
-    /** @return false if this server has none */
+    /**
+     * Deletes a file on one server.
+     *
+     * @return false if that server does not have it
+     */
     private boolean askOne(FileId id, Location server) throws KelpException {
         try (Response answer = sendWithTokenIfNeeded(id, server)) {
             if (!answer.isOk() && answer.status() != NOT_FOUND) throw answer.refusal();

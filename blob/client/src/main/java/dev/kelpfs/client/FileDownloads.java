@@ -14,16 +14,16 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads files. Tries every server that holds the volume; if all fail, looks the volume up again and tries once more.
- * While a server reports overload, or no master answers, the known servers are tried again after pauses, see {@link RetryPolicy}.
- * All this ends with the time of the read, see {@link TimeLimit}. A server that did not answer in time is asked last for a minute, or
- * until it answers. Safe for all threads; every call blocks.
+ * Reads files. Tries every replica of the volume and, if all fail, looks up the volume again and tries once more. While
+ * a server reports overload or no master responds, the known servers are retried with backoff; see {@link RetryPolicy}.
+ * The read's {@link TimeLimit} bounds all of this. A server that timed out is tried last for one minute, or until it
+ * responds. Thread-safe; every call blocks.
  */
 final class FileDownloads {
     private static final int UNAUTHORIZED = 401;
     private static final int NOT_FOUND = 404;
     private static final int RANGE_NOT_SATISFIABLE = 416;
-    /** After the first round: a lookup and the second round. */
+    /** Steps that follow the first round: a lookup and the second round. */
     private static final int LATER_STEPS = 2;
     private static final Duration FIRST_PATIENCE = Duration.ofSeconds(1);
 
@@ -34,7 +34,12 @@ final class FileDownloads {
     private final SilentServers silent;
     private final LongFunction<Duration> withoutMaster;
 
-    /** @param withoutMaster how long a read, which began at this time, has failed for want of a master */
+    /**
+     * Creates a downloader.
+     *
+     * @param withoutMaster given a read's start time, returns how long it has been failing because no master is
+     *     reachable
+     */
     FileDownloads(
             VolumeLocations locations, VolumeServerClient volumes, TokenProvider tokens, ClientOptions options,
             LongFunction<Duration> withoutMaster) {
@@ -46,7 +51,11 @@ final class FileDownloads {
         this.silent = new SilentServers(options.ticker());
     }
 
-    /** @param range the bytes to read; empty for all */
+    /**
+     * Opens a file.
+     *
+     * @param range the bytes to read, or empty for the whole file
+     */
     Optional<FileContent> open(FileId id, Optional<ByteRange> range) throws KelpException {
         Optional<Response> found = ask(id, "GET", range);
         if (found.isEmpty()) return Optional.empty();
@@ -86,15 +95,15 @@ final class FileDownloads {
         }
     }
 
-    /** One read, with all its rounds. */
+    /** The state of one read across all its rounds. */
     private static final class Read {
         final FileId id;
         final String method;
         final Optional<ByteRange> range;
         final TimeLimit time;
-        /** How long the next lookup may wait for a master. Grows, so that a slow one is heard in the end. */
+        /** Timeout for the next master lookup. It grows, so that a slow master eventually succeeds. */
         Duration patience = FIRST_PATIENCE;
-        /** Whether the last round has found no master, so that the known servers were tried twice. */
+        /** True if the last round reached no master, so the known servers were tried twice. */
         boolean isWithoutMaster;
 
         Read(FileId id, String method, Optional<ByteRange> range, TimeLimit time) {
@@ -114,7 +123,7 @@ final class FileDownloads {
         Response answer = askAll(read, known, LATER_STEPS, failures);
         if (answer != null) return Optional.of(answer);
         List<Location> now = silent.last(currentServers(read, known, !failures.isEmpty()));
-        // If no server has the file, a second round makes sense only if the volume has other servers now.
+        // If no server has the file, a second round only helps if the volume's locations have changed.
         boolean retry = !failures.isEmpty() || !sameServers(known, now);
         if (retry) {
             failures.clear();
@@ -130,7 +139,12 @@ final class FileDownloads {
         throw last;
     }
 
-    /** @param hasFailures whether one of the known servers may have the file, so that they are worth another try without a master */
+    /**
+     * Refreshes the volume's locations.
+     *
+     * @param hasFailures whether a known server may still have the file, making them worth retrying if no master
+     *     responds
+     */
     private List<Location> currentServers(Read read, List<Location> known, boolean hasFailures) throws KelpException {
         if (!hasFailures) return locations.refresh(read.id.volume(), read.time);
         Optional<List<Location>> now = locations.refreshIfAnswered(read.id.volume(), read.time.atMost(read.patience));
@@ -144,10 +158,10 @@ final class FileDownloads {
     }
 
     /**
-     * Asks one server after the other.
+     * Tries each server in turn.
      *
-     * @param laterSteps how many steps must still have time afterwards
-     * @param failures gets the errors of servers that did not answer properly
+     * @param laterSteps the number of subsequent steps to reserve time for
+     * @param failures collects the errors of servers that failed
      * @return null if no server has the file
      */
     private @Nullable Response askAll(Read read, List<Location> servers, int laterSteps, List<KelpException> failures)

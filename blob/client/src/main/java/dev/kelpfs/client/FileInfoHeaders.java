@@ -12,10 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/**
- * Reads the metadata of a file from the headers of a response. Pure functions. Source: docs/protocol/volume-server.md,
- * Reading a file.
- */
+/** Parses file metadata from response headers. Stateless. Source: docs/protocol/volume-server.md, Reading a file. */
 final class FileInfoHeaders {
     private static final String PLAIN_NAME = "filename=";
     private static final String EXTENDED_NAME = "filename*=utf-8''";
@@ -31,7 +28,7 @@ final class FileInfoHeaders {
                 all.getOrDefault("x-file-store", "").equals("chunked"));
     }
 
-    /** Length of the body; empty if it is compressed for the transfer or sent in HTTP chunks. */
+    /** Returns the body length, or empty if the body is compressed in transit or uses chunked encoding. */
     static OptionalLong bodyBytes(HttpHeaders headers) {
         if (headers.firstValue("Content-Encoding").isPresent()) return OptionalLong.empty();
         try {
@@ -41,13 +38,13 @@ final class FileInfoHeaders {
         }
     }
 
-    /** Length of the whole file, from {@code Content-Range: bytes 0-9/100}. */
+    /** Returns the total file length from a header such as {@code Content-Range: bytes 0-9/100}. */
     static OptionalLong wholeBytes(HttpHeaders headers) {
         String range = headers.firstValue("Content-Range").orElse("");
         return number(range.substring(range.lastIndexOf('/') + 1));
     }
 
-    /** Offset of a partial response in the file; 0 if the response is the whole file. */
+    /** Returns the file offset of a partial response, or 0 for a full response. */
     static long offset(HttpHeaders headers) {
         String range = headers.firstValue("Content-Range").orElse("");
         int blank = range.indexOf(' ');
@@ -96,7 +93,7 @@ final class FileInfoHeaders {
         return text.toString();
     }
 
-    /** Decodes percent escapes; a plus sign stays. */
+    /** Decodes percent-escapes, leaving plus signs unchanged. */
     private static String decoded(String text) {
         try {
             return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
@@ -105,7 +102,7 @@ final class FileInfoHeaders {
         }
     }
 
-    /** Decodes UTF-8: the HTTP client turns each byte of a header into one char. */
+    /** Reinterprets a value as UTF-8, because the HTTP client maps each header byte to one char. */
     private static String utf8(String latin) {
         if (latin.chars().allMatch(c -> c < 0x80) || latin.chars().anyMatch(c -> c > 0xff)) return latin;
         return new String(latin.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);

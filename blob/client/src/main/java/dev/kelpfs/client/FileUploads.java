@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Stores contents in one piece. Retries are safe: a server keeps the same bytes under the same id once, so a request
- * without a response is sent to the same server again. After a server error (5xx) the upload uses a new id, which lies
- * on another volume, and deletes what may be stored under the first one. A refusal (4xx) is final. Safe for all
- * threads; every call blocks.
+ * Uploads content in a single piece. Retries are safe because writing the same bytes under the same id is idempotent,
+ * so a request that gets no response is resent to the same server. After a 5xx error, the upload switches to a new id
+ * on another volume and deletes anything stored under the old one. A 4xx error is final. Thread-safe; every call
+ * blocks.
  */
 final class FileUploads {
     private static final int TRIES = 5;
     private static final int UNAUTHORIZED = 401;
-    /** A first try gets only a part of the time, so that the upload can still go to another server. */
+    /** The first attempt gets only a fraction of the time, leaving enough to fail over to another server. */
     private static final int STEPS_AT_FIRST = 3;
     private static final Duration DISCARD_LIMIT = Duration.ofSeconds(5);
 
@@ -37,13 +37,17 @@ final class FileUploads {
     }
 
     /**
-     * One content to upload.
+     * Content to upload.
      *
-     * @param manifest true if it is a list of chunks
+     * @param manifest whether it is a chunk manifest
      */
     record Piece(NewFile file, Content.Repeatable content, boolean manifest) {}
 
-    /** Stores under a new id. @param ids is told of each one before anything is sent */
+    /**
+     * Uploads under a new id.
+     *
+     * @param ids notified of each id before any data is sent
+     */
     StoredFile put(Piece piece, Placement placement, AssignedIds ids) throws KelpException {
         Assignment first = masters.assign(placement, 1);
         ids.assigned(first.id());
@@ -51,9 +55,9 @@ final class FileUploads {
     }
 
     /**
-     * Stores under a reserved id that was not used before, or under a new one if its server fails.
+     * Uploads under a reserved, unused id, or under a new one if its server fails.
      *
-     * @param ids is told of each new id before anything is sent
+     * @param ids notified of each new id before any data is sent
      */
     StoredFile putFirstAt(Piece piece, Assignment reserved, AssignedIds ids) throws KelpException {
         long startNanos = options.ticker().nanos();
@@ -67,7 +71,7 @@ final class FileUploads {
             try {
                 return send(piece, assignment, assignment.servers().get(0), timeFor(attempt, time));
             } catch (KelpException failed) {
-                // A refused upload stored nothing, so there is nothing to delete.
+                // A rejected upload stored nothing, so there is nothing to delete.
                 if (failed.isFinal()) throw failed;
                 discard(assignment);
                 waitOrThrow(attempt, startNanos, failed, "upload of " + assignment.id());
@@ -75,7 +79,7 @@ final class FileUploads {
         }
     }
 
-    /** Stores under an id that was assigned before; tries every server that holds its volume. */
+    /** Uploads under a previously assigned id, trying every server that holds its volume. */
     StoredFile put(Piece piece, Assignment assigned) throws KelpException {
         long startNanos = options.ticker().nanos();
         TimeLimit time = TimeLimit.ofUpload(options);
@@ -85,7 +89,7 @@ final class FileUploads {
                 Location server = assignment.servers().get((attempt - 1) % assignment.servers().size());
                 return send(piece, assignment, server, timeFor(attempt, time));
             } catch (KelpException failed) {
-                // A token is valid for seconds only, and the id may have been assigned long ago.
+                // Tokens are only valid for seconds, and the id may have been assigned long ago.
                 boolean tokenExpired = failed.httpStatus().orElse(0) == UNAUTHORIZED && assignment == assigned;
                 if (failed.isFinal() && !tokenExpired) throw failed;
                 if (tokenExpired) assignment = assigned.withToken(masters.writeToken(assigned.first()));
@@ -100,14 +104,18 @@ final class FileUploads {
     }
 
     private void waitOrThrow(int attempt, long startNanos, KelpException failed, String what) throws KelpException {
-        // A first server that was silent may have taken more than the whole retry timeout; others may be well.
+        // An unresponsive first server may have used up the whole retry timeout, but others may be healthy.
         Duration elapsed = attempt == 1 ? Duration.ZERO : options.ticker().since(startNanos);
         Optional<Duration> wait = new RetryPolicy(options.retryTimeout()).waitAfter(attempt, elapsed);
         if (attempt >= TRIES || wait.isEmpty() || Thread.currentThread().isInterrupted()) throw failed;
         Sleeper.of(wait.get(), what);
     }
 
-    /** @param wait how long the server may take, beside the time for the bytes */
+    /**
+     * Sends one upload request.
+     *
+     * @param wait the server's time budget, excluding transfer time
+     */
     private StoredFile send(Piece piece, Assignment assignment, Location server, Duration wait) throws KelpException {
         try (Response answer = sendWithRetry(request(piece, assignment, server, wait))) {
             if (!answer.isOk()) throw answer.refusal();
@@ -126,7 +134,7 @@ final class FileUploads {
             Throwable cause = noAnswer.getCause();
             boolean connectionLost = !(cause instanceof HttpTimeoutException) && !(cause instanceof ConnectException);
             if (!connectionLost || Thread.currentThread().isInterrupted()) throw noAnswer;
-            // Usually the server closed an idle connection at this very moment.
+            // Usually the server has just closed an idle connection.
             return volumes.send(request);
         }
     }
@@ -152,8 +160,8 @@ final class FileUploads {
     }
 
     /**
-     * Deletes the file of a failed upload. Its id was not returned to anyone, so a replica that cannot be deleted only
-     * wastes space.
+     * Deletes the file left by a failed upload. Its id was never returned to the caller, so a replica that cannot be
+     * deleted only wastes space.
      */
     void discard(Assignment assignment) {
         for (Location server : assignment.servers()) {

@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
- * A client of a cluster: stores, reads and deletes files. One instance serves a whole program; it is safe for all threads
- * and every method blocks its caller, for a bounded time. Close it at the end.
+ * A cluster client that stores, reads and deletes files. Use one instance per application and close it when done.
+ * Thread-safe; every method blocks for a bounded time.
  *
  * <pre>{@code
  * try (KelpClient kelp = KelpClient.connect(ClientOptions.of(ServerAddress.parse("localhost:9333")))) {
@@ -78,15 +78,16 @@ public final class KelpClient implements AutoCloseable {
         this.batchDeletes = new BatchDeleter(masters, deletes, volumes, channels, options, threads);
     }
 
-    /** Makes a client. Nothing is sent before the first request. */
+    /** Creates a client. No connection is opened until the first request. */
     public static KelpClient connect(ClientOptions options) {
         return connect(options, id -> "");
     }
 
     /**
-     * The same for servers that have the key for tokens to read, so that they can read without a master.
+     * Creates a client for servers that hold the read token key, so that they can read without a master.
      *
-     * @param readTokens signs a token for a file; if that is empty, masters are asked for one when it is needed
+     * @param readTokens signs a token for a file; if it returns the empty string, a token is requested from the masters
+     *     when needed
      */
     public static KelpClient connect(ClientOptions options, Function<FileId, String> readTokens) {
         return new KelpClient(options, readTokens);
@@ -95,7 +96,7 @@ public final class KelpClient implements AutoCloseable {
     /**
      * Reserves {@code count} file ids for this client.
      *
-     * @throws KelpException if no master assigned any within the retry timeout, or one refused
+     * @throws KelpException if no master assigned any within the retry timeout, or a master rejected the request
      */
     public Assignment assign(Placement placement, long count) throws KelpException {
         if (count < 1) throw new IllegalArgumentException("at least one id must be requested, got " + count);
@@ -103,44 +104,49 @@ public final class KelpClient implements AutoCloseable {
     }
 
     /**
-     * Stores a file under a new id; in chunks if it is larger than {@link ClientOptions.Chunks#bytes}. If a volume
-     * server fails, the client uses another id and tries to delete what the first server may have stored.
+     * Stores a file under a new id, in chunks if it is larger than {@link ClientOptions.Chunks#bytes}. If a volume
+     * server fails, the client switches to another id and tries to delete anything the first server stored.
      *
-     * @throws KelpException if it could not be stored; a refusal (too large, not allowed) is not tried again
+     * @throws KelpException if the file could not be stored; rejections (too large, not permitted) are not retried
      */
     public StoredFile put(NewFile file, Placement placement) throws KelpException {
         return put(file, placement, id -> { });
     }
 
-    /** The same. @param ids is told of each id before anything is stored under it; if that fails, so does the upload */
+    /**
+     * Like {@link #put(NewFile, Placement)}, but reports the ids used.
+     *
+     * @param ids notified of each id before anything is stored under it; if it throws, the upload fails
+     */
     public StoredFile put(NewFile file, Placement placement, AssignedIds ids) throws KelpException {
         return store(file, placement, piece -> uploads.put(piece, placement, ids));
     }
 
     /**
-     * Stores a file as {@link #put(NewFile, Placement, AssignedIds)} does, but first tries an id that was reserved and has not been used.
+     * Like {@link #put(NewFile, Placement, AssignedIds)}, but first tries a reserved, unused id.
      *
-     * @param ids is told of each new id before anything is stored under it, not of the reserved one
+     * @param ids notified of each new id, but not the reserved one, before anything is stored under it
      */
     public StoredFile put(NewFile file, Assignment reserved, AssignedIds ids) throws KelpException {
         return store(file, reserved.placement(), piece -> uploads.putFirstAt(piece, reserved, ids));
     }
 
     /**
-     * Stores a file under the id of an assignment; in chunks, with ids of their own, if it is large. A second upload to
-     * the same id replaces the content.
+     * Stores a file under an assigned id. Large files are split into chunks with separate ids. Uploading to the same id
+     * again replaces the content.
      *
-     * @throws KelpException if the servers failed or refused; whether the file was stored is then unknown
+     * @throws KelpException if the servers failed or rejected the upload; the file may or may not have been stored
      */
     public StoredFile upload(Assignment assignment, NewFile file) throws KelpException {
         return store(file, assignment.placement(), piece -> uploads.put(piece, assignment));
     }
 
     /**
-     * Opens a file for reading. Every server that holds its volume is tried.
+     * Opens a file for reading, trying every server that holds its volume.
      *
-     * @return nothing if there is no such file, or the cookie of the id is wrong
-     * @throws KelpException if no server that holds the volume answered within 30 seconds, or the retry timeout if that is longer
+     * @return empty if the file does not exist or the id's cookie is wrong
+     * @throws KelpException if no server that holds the volume responded within 30 seconds, or the retry timeout if
+     *     longer
      */
     public Optional<FileContent> get(FileId id) throws KelpException {
         follow();
@@ -148,27 +154,31 @@ public final class KelpClient implements AutoCloseable {
     }
 
     /**
-     * Opens a part of a file.
+     * Opens a byte range of a file.
      *
-     * @return nothing if there is no such file, or the cookie of the id is wrong
-     * @throws KelpException with status 416 if the range begins past the end; or as with {@link #get(FileId)}
+     * @return empty if the file does not exist or the id's cookie is wrong
+     * @throws KelpException with status 416 if the range starts past the end, or as for {@link #get(FileId)}
      */
     public Optional<FileContent> get(FileId id, ByteRange range) throws KelpException {
         follow();
         return reads.open(id, Optional.of(range));
     }
 
-    /** Reads the metadata of a file without its content. @return nothing if there is no such file */
+    /**
+     * Returns a file's metadata without reading its content.
+     *
+     * @return empty if the file does not exist
+     */
     public Optional<FileInfo> info(FileId id) throws KelpException {
         follow();
         return reads.info(id);
     }
 
     /**
-     * Deletes a file with all its copies and chunks.
+     * Deletes a file, including all replicas and chunks.
      *
-     * @return false if there was none
-     * @throws KelpException if the servers refused or could not be reached; trying again does no harm
+     * @return false if it did not exist
+     * @throws KelpException if the servers rejected the request or were unreachable; safe to retry
      */
     public boolean delete(FileId id) throws KelpException {
         follow();
@@ -176,25 +186,25 @@ public final class KelpClient implements AutoCloseable {
     }
 
     /**
-     * Deletes many files with few requests.
+     * Deletes many files using batch requests.
      *
-     * @return one outcome for each id, in the order of the ids
-     * @throws KelpException if the masters could not be asked; nothing was deleted then
+     * @return one outcome per id, in input order
+     * @throws KelpException if the master lookup failed, in which case nothing was deleted
      */
     public List<DeleteOutcome> deleteAll(Collection<FileId> ids) throws KelpException {
         return batchDeletes.delete(ids);
     }
 
-    /** The servers that hold a volume, in the order in which to try them. Empty if there is no such volume. */
+    /** Returns the servers that hold a volume in preferred order, or an empty list if the volume does not exist. */
     public List<Location> locate(VolumeId volume) throws KelpException {
         follow();
         return locations.find(volume, TimeLimit.ofRead(options));
     }
 
     /**
-     * Reads the settings of the masters.
+     * Returns the masters' settings.
      *
-     * @throws KelpException if none of them answered within the client's retry timeout
+     * @throws KelpException if no master responded within the client's retry timeout
      */
     public ClusterSettings settings() throws KelpException {
         return masters.settings();
@@ -203,25 +213,26 @@ public final class KelpClient implements AutoCloseable {
     /**
      * Sends a gRPC request to the leader.
      *
-     * @param what names the request in error messages
-     * @param call sends the request; must be idempotent, as it may be repeated
-     * @throws KelpException if no master answered within the client's retry timeout, or it refused; then its status is the cause
+     * @param description describes the request in error messages
+     * @param call sends the request; must be idempotent, because it may be retried
+     * @throws KelpException if no master responded within the client's retry timeout, or the request was rejected; the
+     *     cause is then the gRPC status
      */
     public <A> A ask(String what, Function<SeaweedBlockingStub, A> call) throws KelpException {
         return masters.ask(what, call);
     }
 
     /**
-     * The names that filers have served in this cluster, also those that no filer serves now.
+     * Returns the filer metadata stores known to this cluster, including those that no filer currently serves.
      *
-     * @return empty if the masters remember none: those of SeaweedFS, and of older releases
-     * @throws KelpException if no master answered within the client's retry timeout
+     * @return empty if the masters do not track them, as with SeaweedFS and older Kelp releases
+     * @throws KelpException if no master responded within the client's retry timeout
      */
     public List<KnownNames> filers() throws KelpException {
         return masters.filers();
     }
 
-    /** Cancels all running requests. */
+    /** Closes the client and cancels all in-flight requests. */
     @Override
     public void close() {
         follower.close();
@@ -232,8 +243,8 @@ public final class KelpClient implements AutoCloseable {
     }
 
     /**
-     * Starts to follow the master. The first request that needs the location of a volume does this too; a server does it at
-     * its start, so that it can read all files while no master answers.
+     * Starts following the master. This also happens on the first request that needs a volume location; servers call it
+     * at startup so that they can read every file during a master outage.
      */
     public void follow() {
         if (options.habits().follow() && following.compareAndSet(false, true)) follower.start();
@@ -273,7 +284,7 @@ public final class KelpClient implements AutoCloseable {
         try {
             if (!ids.isEmpty()) batchDeletes.delete(ids);
         } catch (KelpException unreachable) {
-            // Nobody knows the ids, so copies that remain only waste space.
+            // The ids were never exposed, so leftover replicas only waste space.
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** A request failed. The message names the request, the server that refused it and the reason. */
+/** Thrown when a request fails. The message includes the request, the server that rejected it, and the reason. */
 public class KelpException extends IOException {
     private static final long serialVersionUID = 1L;
     private static final int NONE = 0;
@@ -18,11 +18,11 @@ public class KelpException extends IOException {
     private final Reason reason;
     private final String explanation;
 
-    /** Why a request failed, as far as callers must know. */
+    /** The failure categories that callers need to distinguish. */
     public enum Reason {
-        /** No master could help in time, or no server of a volume is connected. The same request may succeed later. */
+        /** No master served the request in time, or none of a volume's servers is connected. A retry may succeed. */
         UNAVAILABLE,
-        /** The cluster has no room for such data. It needs another volume server or disk, or less data. */
+        /** The cluster has no capacity for this data. Add a volume server or disk, or delete data. */
         NO_ROOM,
         OTHER
     }
@@ -35,12 +35,16 @@ public class KelpException extends IOException {
         this(message, cause, Reason.OTHER);
     }
 
-    /** A failure that ends by itself: the same request may succeed later. */
+    /** Creates an exception for a transient failure, where a retry may succeed. */
     public static KelpException unavailable(String message) {
         return new KelpException(message, null, Reason.UNAVAILABLE);
     }
 
-    /** @param said why a master refused, in its words */
+    /**
+     * Creates an exception for a request that a master rejected.
+     *
+     * @param description the master's error message
+     */
     static KelpException refused(String message, @Nullable Throwable cause, ErrorCode code, String said) {
         Reason reason = switch (code) {
             case NO_SPACE -> Reason.NO_ROOM;
@@ -72,24 +76,27 @@ public class KelpException extends IOException {
         return reason;
     }
 
-    /** What the cluster lacks, in the words of a master and without addresses, for users of gateways; empty for other reasons. */
+    /**
+     * Returns the master's description of the missing capacity, with addresses redacted for gateway users, or the empty
+     * string for other reasons.
+     */
     public String explanation() {
         return explanation;
     }
 
-    /** The HTTP status, if a volume server refused the request. */
+    /** Returns the HTTP status, if a volume server rejected the request. */
     public OptionalInt httpStatus() {
         return httpStatus == NONE ? OptionalInt.empty() : OptionalInt.of(httpStatus);
     }
 
-    /** Whether a server reported overload, so that the request should be retried later. */
+    /** Returns whether a server reported overload, so that the request should be retried later. */
     boolean isOverload() {
         boolean here = httpStatus == TOO_MANY_REQUESTS || httpStatus == UNAVAILABLE;
         return here || Arrays.stream(getSuppressed())
                 .anyMatch(other -> other instanceof KelpException refusal && refusal.isOverload());
     }
 
-    /** Whether the refusal is final: any other server would refuse the request too. */
+    /** Returns whether the rejection is final, meaning that any other server would reject the request too. */
     boolean isFinal() {
         return httpStatus >= 400 && httpStatus < 500 && httpStatus != 408 && httpStatus != TOO_MANY_REQUESTS;
     }

@@ -12,8 +12,8 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 
 /**
- * A local file to upload. Its length is read once: what is appended afterwards is not read, and a file that has become
- * shorter fails the upload.
+ * A local file to upload. Its length is read once: data appended later is ignored, and the upload fails if the file
+ * shrinks.
  */
 record LocalFile(Path path, long bytes, Instant modified) implements Content.Repeatable {
     static LocalFile of(Path path) throws KelpException {

@@ -3,10 +3,10 @@ package dev.kelpfs.client;
 /**
  * A volume server that holds a volume.
  *
- * @param url {@code host:port} by which servers reach it
- * @param publicUrl {@code host:port} by which clients outside reach it; the same as {@code url} unless set otherwise
- * @param grpcPort port of its gRPC interface, on the host of {@code url}
- * @param dataCenter empty if unknown
+ * @param url the {@code host:port} used by other servers
+ * @param publicUrl the {@code host:port} used by external clients; defaults to {@code url}
+ * @param grpcPort the gRPC port on the host of {@code url}
+ * @param dataCenter the data center, or empty if unknown
  */
 public record Location(String url, String publicUrl, int grpcPort, String dataCenter) {
     static Location of(dev.kelpfs.wire.master.Location wire) {

@@ -40,16 +40,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to the masters: first to the leader or the one that answered last, then to the others and to those
- * that they name as the leader. If there are several masters, the first round has a short timeout, so that a master
- * that hangs delays the request only by a second; masters that timed out are tried last from then on. After a round
- * without an answer it waits, see {@link RetryPolicy}. All requests may be repeated: an id that is lost on the way is
- * never used. Safe for all threads; every call blocks.
+ * Sends requests to the masters: first to the leader or the last responsive master, then to the others and any leader
+ * that they point to. With multiple masters, the first round uses a short timeout, so that a hung master delays a
+ * request by only a second; masters that timed out are tried last from then on. After an unsuccessful round it backs
+ * off; see {@link RetryPolicy}. All requests are safe to retry, because an id lost in transit is never used.
+ * Thread-safe; every call blocks.
  */
 final class MasterClient implements AutoCloseable {
-    /** Timeout of one attempt; for an assignment, the master itself waits up to ten seconds for a writable volume. */
+    /** Timeout for one attempt. For an assignment, the master itself waits up to ten seconds for a writable volume. */
     private static final Duration MAX_ATTEMPT = Duration.ofSeconds(11);
-    /** Timeout in the first round if there are other masters, so that a paused master does not block its clients. */
+    /** Timeout for the first round when there are other masters, so that a paused master does not block its clients. */
     private static final Duration SHORT_TRY = Duration.ofSeconds(1);
     private static final Duration HINT_TRY = Duration.ofSeconds(2);
     private static final Duration UNREACHED_FOR = Duration.ofMinutes(1);
@@ -65,18 +65,22 @@ final class MasterClient implements AutoCloseable {
     private final RpcChannels channels;
     private final MasterFollower follower;
     private final Map<ServerAddress, AssignStream> streams = new ConcurrentHashMap<>();
-    /** Masters that do not support assignments over a stream. */
+    /** Masters that do not support streamed assignments. */
     private final Set<ServerAddress> withoutAssignStream = ConcurrentHashMap.newKeySet();
 
-    /** When a client that works through a filer last found no master; null if it always did. */
+    /** When a client that goes through a filer last failed to reach a master, or null if it never has. */
     private volatile @Nullable Long unreachedNanos;
 
     private final Outage outage;
 
-    /** The master that answered last. Written by all threads; a stale value costs one attempt. */
+    /** The last master that responded. Written by any thread; a stale value costs one extra attempt. */
     private volatile @Nullable ServerAddress preferred;
 
-    /** @param follower knows the leader while it follows one */
+    /**
+     * Creates a client.
+     *
+     * @param follower supplies the leader while it is following one
+     */
     MasterClient(ClientOptions options, RpcChannels channels, MasterFollower follower) {
         this.options = options;
         this.channels = channels;
@@ -84,7 +88,11 @@ final class MasterClient implements AutoCloseable {
         this.outage = new Outage(options.ticker());
     }
 
-    /** How long an operation has failed for want of a master, for {@link RetryPolicy}. @param startNanos when it began */
+    /**
+     * Returns how long an operation has been failing because no master is reachable, for {@link RetryPolicy}.
+     *
+     * @param startNanos the operation's start time
+     */
     Duration elapsed(long startNanos) {
         Duration own = options.ticker().since(startNanos);
         return options.habits().sharesPatience() ? TimeLimit.longer(outage.lasts(), own) : own;
@@ -119,7 +127,11 @@ final class MasterClient implements AutoCloseable {
                 answer.getDefaultReplication(), Integer.toUnsignedLong(answer.getVolumeSizeLimitMB()), answer.getLeader());
     }
 
-    /** Looks one volume up. @param time of the operation that needs it */
+    /**
+     * Looks up one volume.
+     *
+     * @param time the time limit of the calling operation
+     */
     VolumeLookup locate(VolumeId volume, TimeLimit time) throws KelpException {
         Duration patience = TimeLimit.shorter(options.retryTimeout(), time.left());
         LookupVolumeRequest request = LookupVolumeRequest.newBuilder().addVolumeOrFileIds(volume.toString()).build();
@@ -129,9 +141,9 @@ final class MasterClient implements AutoCloseable {
     }
 
     /**
-     * Locations of volumes. A volume that no master knows is in neither map.
+     * Volume locations. Unknown volumes are in neither map.
      *
-     * @param away for volumes that exist but cannot be reached now, the reason
+     * @param unavailable the reason, for each volume that exists but is currently unreachable
      */
     record VolumeLookup(Map<VolumeId, List<Location>> found, Map<VolumeId, String> away) {}
 
@@ -156,7 +168,7 @@ final class MasterClient implements AutoCloseable {
         }
     }
 
-    /** Whether the volume exists but cannot be reached; an error can also mean that there is no such volume. */
+    /** Returns whether the volume exists but is unreachable, as opposed to an error meaning that it does not exist. */
     private static boolean isUnreachable(VolumeIdLocation entry) {
         return entry.getLocationsCount() == 0 && !entry.getError().isEmpty() && !SeaweedErrors.isUnknownVolume(entry.getError());
     }
@@ -166,7 +178,7 @@ final class MasterClient implements AutoCloseable {
         return ask(what, (master, limit) -> call.apply(stub(master, limit)));
     }
 
-    /** The names that filers have served; empty if the masters remember none. */
+    /** Returns the filer metadata stores known to the masters, or an empty list if they track none. */
     List<KnownNames> filers() throws KelpException {
         return ask("listing known filers", (master, limit) -> {
             try {
@@ -181,7 +193,7 @@ final class MasterClient implements AutoCloseable {
         });
     }
 
-    /** The token that authorises a change of the file; empty if the cluster requires none. */
+    /** Returns the token that authorizes modifying the file, or the empty string if the cluster requires none. */
     String writeToken(FileId id) throws KelpException {
         LookupVolumeRequest request = LookupVolumeRequest.newBuilder().addVolumeOrFileIds(id.toString()).build();
         LookupVolumeResponse answer = options.habits().filer().isEmpty()
@@ -189,7 +201,10 @@ final class MasterClient implements AutoCloseable {
         return answer.getVolumeIdLocationsCount() == 0 ? "" : answer.getVolumeIdLocations(0).getAuth();
     }
 
-    /** Asks once, and not again for a minute: a client that works through a filer often reaches no master. */
+    /**
+     * Tries the lookup once, and backs off for a minute on failure, because a client that goes through a filer often
+     * cannot reach any master.
+     */
     private LookupVolumeResponse lookUpFromAfar(FileId id, LookupVolumeRequest request) throws KelpException {
         Long failed = unreachedNanos;
         if (failed == null || options.ticker().since(failed).compareTo(UNREACHED_FOR) > 0) {
@@ -203,7 +218,7 @@ final class MasterClient implements AutoCloseable {
         throw KelpException.unavailable("modifying " + id + " requires a token from a master, but none of " + options.masters() + " was reachable from this client in the last minute");
     }
 
-    /** HTTP addresses of the masters, {@code host:port}; the leader or the one that answered last comes first. */
+    /** Returns the masters' HTTP {@code host:port} addresses, with the leader or last responsive master first. */
     List<String> httpAddresses() {
         List<String> addresses = new ArrayList<>();
         MasterSelector round = new MasterSelector(options.masters(), first(), Set.of());
@@ -233,7 +248,11 @@ final class MasterClient implements AutoCloseable {
         return ask(what, call, options.retryTimeout());
     }
 
-    /** @param patience how long to try again while no master answers */
+    /**
+     * Sends a request with retries.
+     *
+     * @param retryTimeout how long to retry while no master responds
+     */
     private <A> A ask(String what, Call<A> call, Duration patience) throws KelpException {
         RetryPolicy retry = new RetryPolicy(patience);
         long startNanos = options.ticker().nanos();
@@ -255,7 +274,7 @@ final class MasterClient implements AutoCloseable {
                         throw failure(what, master, failed);
                     }
                     last = failed;
-                    // The channel says so itself only a moment later, and a call that comes before would share the failure.
+                    // The channel only changes state a moment later, and a call made before then would fail too.
                     if (ConnectFailures.isUnconnected(failed.getStatus())) channels.forget(master);
                     if (failed.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
                         timedOut.add(master);
@@ -270,12 +289,12 @@ final class MasterClient implements AutoCloseable {
         }
     }
 
-    /** The leader if it is known without a request, else any master. */
+    /** Returns the leader if it is already known, otherwise an arbitrary master. */
     ServerAddress likelyLeader() {
         return first().orElse(options.masters().get(0));
     }
 
-    /** Whether there are other masters to try if one does not answer soon; a later round gives it more time. */
+    /** Returns whether there are other masters to try if one is slow. A later round gives the slow one more time. */
     private boolean hasOtherMasters() {
         return options.masters().size() > 1 && !options.retryTimeout().isZero();
     }
@@ -285,7 +304,7 @@ final class MasterClient implements AutoCloseable {
         return known.isPresent() ? known : Optional.ofNullable(preferred);
     }
 
-    /** The leader that a follower names; empty if the master cannot be reached. */
+    /** Returns the leader reported by a follower, or empty if that master is unreachable. */
     private Optional<ServerAddress> leaderHint(ServerAddress master, StatusRuntimeException failed) {
         if (!NotLeader.is(failed.getStatus())) return Optional.empty();
         try {

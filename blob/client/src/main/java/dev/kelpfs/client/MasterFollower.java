@@ -19,17 +19,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one stream open to the leader and passes the locations that it sends to a {@link VolumeLocationMap}. When the
- * stream ends or names another leader, it connects to that one; when no master answers, it tries them all again after a
- * pause. Runs on a thread of its own.
+ * Keeps a stream open to the leader and applies the locations it sends to a {@link VolumeLocationMap}. When the stream
+ * ends or reports a new leader, it reconnects to that leader; when no master responds, it retries all of them after a
+ * backoff. Runs on a dedicated thread.
  *
- * <p>Source: docs/protocol/master.md, Following volume locations, Finding the leader.
+ * <p>Source: docs/protocol/master.md, Watching volume locations, Finding the leader.
  */
 final class MasterFollower implements AutoCloseable {
-    /** Timeout for the first message of a master. */
+    /** Timeout for a master's first message. */
     private static final Duration FIRST_MESSAGE_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    /** Masters of SeaweedFS do not mark the end of their initial locations; after this time they are taken as complete. */
+    /** SeaweedFS masters do not mark the end of the initial locations, so they are assumed complete after this time. */
     private static final Duration INITIAL_LOCATIONS_TIME = Duration.ofSeconds(2);
 
     private final List<ServerAddress> masters;
@@ -42,13 +42,15 @@ final class MasterFollower implements AutoCloseable {
     private volatile boolean closed;
     private volatile @Nullable ServerAddress leader;
     private volatile @Nullable Session session;
-    /** Masters that did not answer; the next round tries them last. */
+    /** Masters that did not respond, to be tried last in the next round. */
     private volatile Set<ServerAddress> unresponsive = Set.of();
     private volatile boolean complete;
 
     /**
+     * Creates a follower.
+     *
      * @param hello the first message to the master, which identifies this client
-     * @param headers what its messages have no field for
+     * @param headers adds the data for which the messages have no field
      */
     MasterFollower(
             List<ServerAddress> masters, RpcChannels channels, VolumeLocationMap map, KeepConnectedRequest hello, ClientInterceptor headers,
@@ -66,12 +68,12 @@ final class MasterFollower implements AutoCloseable {
         thread.start();
     }
 
-    /** The leader, if known. */
+    /** Returns the leader, if known. */
     Optional<ServerAddress> leader() {
         return Optional.ofNullable(leader);
     }
 
-    /** True once a leader has sent all its locations; later messages are changes. */
+    /** Returns whether a leader has sent all its locations; later messages are incremental updates. */
     boolean isComplete() {
         Session open = session;
         if (!complete && open != null && open.isOlderThan(INITIAL_LOCATIONS_TIME)) complete = true;
@@ -79,8 +81,7 @@ final class MasterFollower implements AutoCloseable {
     }
 
     /**
-     * Reports that a master did not answer in time. If it is the one that is followed, ends the stream and tries the
-     * others first.
+     * Reports that a master timed out. If it is the one being followed, closes the stream and tries the others first.
      */
     void reportTimeout(ServerAddress silent) {
         Session open = session;
@@ -115,7 +116,11 @@ final class MasterFollower implements AutoCloseable {
         }
     }
 
-    /** Follows one master until the stream ends. @return the leader that it named last, if that is another master */
+    /**
+     * Follows one master until the stream ends.
+     *
+     * @return the last leader that it reported, if that is a different master
+     */
     private Optional<ServerAddress> follow(ServerAddress master) throws InterruptedException {
         Session open = new Session(master);
         session = open;
@@ -132,9 +137,9 @@ final class MasterFollower implements AutoCloseable {
     }
 
     /**
-     * One stream. The first message of a leader names itself, perhaps under another address than the one used here, and
-     * its volume servers follow as soon as there are any; any other master names the leader and ends the stream. A
-     * leader of Kelp sends an empty message when it has sent all its locations. Callbacks come one at a time.
+     * One stream. A leader's first message names itself, possibly under a different address than the one dialed, and
+     * its volume servers follow as soon as it has any. A non-leader names the leader and closes the stream. A Kelp
+     * leader sends an empty message after its initial locations. Callbacks are serialized.
      */
     private final class Session implements ClientResponseObserver<KeepConnectedRequest, KeepConnectedResponse> {
         private final ServerAddress master;

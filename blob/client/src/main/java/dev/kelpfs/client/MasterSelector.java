@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the next master to try: the one named as the leader, unless it has failed in this round, then the others in
- * turn, each once. Without clock or network. Not thread-safe.
+ * Chooses the next master to try in a round: the reported leader, unless it has already failed, then each of the others
+ * once. Uses no clock or network. Not thread-safe.
  */
 final class MasterSelector {
     private final List<ServerAddress> masters;
@@ -19,7 +19,9 @@ final class MasterSelector {
     private @Nullable ServerAddress hint;
 
     /**
-     * @param first the master to try first; may be one outside the list, which another master named as the leader
+     * Creates a selector for one round.
+     *
+     * @param first the master to try first; may be a reported leader that is not in the list
      * @param last masters to try after all others
      */
     MasterSelector(List<ServerAddress> masters, Optional<ServerAddress> first, Set<ServerAddress> last) {
@@ -28,12 +30,12 @@ final class MasterSelector {
         this.hint = first.orElse(null);
     }
 
-    /** Sets the master that was named as the leader. */
+    /** Sets a reported leader as the next master to try. */
     void tryLeader(ServerAddress leader) {
         hint = leader;
     }
 
-    /** The next master to try; empty when all were tried. */
+    /** Returns the next master to try, or empty if all have been tried. */
     Optional<ServerAddress> next() {
         ServerAddress named = hint;
         hint = null;

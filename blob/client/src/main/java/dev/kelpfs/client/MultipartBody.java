@@ -7,9 +7,9 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 
-/** A multipart form with one file, as clients of SeaweedFS send it. */
+/** A single-file multipart form, as sent by SeaweedFS clients. */
 final class MultipartBody {
-    /** Made of 128 random bits of the caller, so that no line of the content begins with it by chance. */
+    /** Derived from 128 caller-supplied random bits, so that it does not occur in the content by accident. */
     private final String boundary;
 
     MultipartBody(long high, long low) {
@@ -20,7 +20,9 @@ final class MultipartBody {
         return "multipart/form-data; boundary=" + boundary;
     }
 
-    /** The whole form; its length is known, so that the server can refuse what is too large before it reads it. */
+    /**
+     * Returns the complete form. Its length is known, so the server can reject an oversized upload before reading it.
+     */
     BodyPublisher of(String name, String mime, boolean gzipped, Content.Repeatable content) {
         StringBuilder head = new StringBuilder("--").append(boundary)
                 .append("\r\nContent-Disposition: form-data; name=\"file\"; filename=\"").append(escaped(name)).append("\"\r\n");

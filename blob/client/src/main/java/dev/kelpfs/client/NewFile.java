@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
-/** A file to upload: its content and metadata. Immutable; each method returns a changed copy. */
+/** A file to upload: its content and metadata. Immutable; each setter returns a modified copy. */
 public final class NewFile {
     private final Content content;
     private final String name;
@@ -38,15 +38,16 @@ public final class NewFile {
         return new NewFile(content, name, "", modified, Map.of(), false, false, bytes -> { });
     }
 
-    /** Content from memory; the array must not change until the upload has ended. */
+    /** Creates a file from an array, which must not be modified until the upload completes. */
     public static NewFile of(byte[] content) {
         return holding(new Content.InMemory(content), "", Optional.empty());
     }
 
     /**
-     * Content, name and modification time of a local file. It must not change until the upload has ended.
+     * Creates a file with the content, name and modification time of a local file, which must not be modified until the
+     * upload completes.
      *
-     * @throws KelpException if there is no such file, or it is a directory
+     * @throws KelpException if the file does not exist or is a directory
      */
     public static NewFile of(Path file) throws KelpException {
         LocalFile local = LocalFile.of(file);
@@ -55,33 +56,34 @@ public final class NewFile {
     }
 
     /**
-     * Content that is read once until it ends, whatever its length; it can be stored once only. At most a few chunks of it
-     * are in memory at a time ({@link ClientOptions.Chunks}); if chunks are switched off, all of it. The caller closes it.
+     * Creates a file from a stream of any length, which can be uploaded only once. Only a few chunks are held in memory
+     * at a time ({@link ClientOptions.Chunks}), unless chunking is disabled, in which case the whole stream is
+     * buffered. The caller must close the stream.
      */
     public static NewFile of(InputStream content) {
         return holding(new Content.Once(content), "", Optional.empty());
     }
 
-    /** Sets the file name, which reads return; only the last component of a path is used. */
+    /** Sets the file name returned by reads. Only the last component of a path is used. */
     public NewFile named(String newName) {
         return new NewFile(content, newName, mime, modified, pairs, synced, gzipped, onStored);
     }
 
-    /** Sets the content type; without one the server derives it from the name. */
+    /** Sets the content type. By default, the server derives it from the name. */
     public NewFile ofType(String newMime) {
         return new NewFile(content, name, newMime, modified, pairs, synced, gzipped, onStored);
     }
 
-    /** Sets the time of the last change, in whole seconds. The default is the time of the upload. */
+    /** Sets the modification time, with second precision. Defaults to the upload time. */
     public NewFile changedAt(Instant time) {
         return new NewFile(content, name, mime, Optional.of(time), pairs, synced, gzipped, onStored);
     }
 
     /**
-     * Stores a short text with the file, which reads return as a header.
+     * Adds a short metadata pair, which reads return as a header.
      *
-     * @throws IllegalArgumentException if the name has anything but letters, digits and dashes, or the value anything
-     *     that a header cannot carry
+     * @throws IllegalArgumentException if the name contains anything but letters, digits and dashes, or the value is
+     *     not valid in a header
      */
     public NewFile with(String pairName, String value) {
         if (!pairName.matches("[A-Za-z0-9-]+")) {
@@ -96,20 +98,23 @@ public final class NewFile {
         return new NewFile(content, name, mime, modified, more, synced, gzipped, onStored);
     }
 
-    /** Asks for a sync before the acknowledgement: the data is then on the disk of every replica and survives a loss of power. */
+    /**
+     * Requests an fsync before the acknowledgement, so that the data is on every replica's disk and survives a power
+     * loss.
+     */
     public NewFile synced() {
         return new NewFile(content, name, mime, modified, pairs, true, gzipped, onStored);
     }
 
-    /** Says that the content is gzip data: it is stored as it is, and readers get the uncompressed data. */
+    /** Marks the content as gzip data. It is stored as is, and readers receive it decompressed. */
     public NewFile gzipped() {
         return new NewFile(content, name, mime, modified, pairs, synced, true, onStored);
     }
 
     /**
-     * Reports the progress of the upload.
+     * Registers an upload progress listener.
      *
-     * @param storedBytes gets the number of bytes acknowledged since the last call; called by any thread
+     * @param storedBytes receives the number of bytes acknowledged since the last call; may be called on any thread
      */
     public NewFile watchedBy(LongConsumer storedBytes) {
         return new NewFile(content, name, mime, modified, pairs, synced, gzipped, storedBytes);

@@ -5,15 +5,15 @@ import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.Ttl;
 
 /**
- * Constraints on where a file is stored. Empty texts and 0 leave the choice to the master.
+ * Constraints on where a file is stored. Empty strings and 0 leave the choice to the master.
  *
- * @param node volume server, {@code host:port}
- * @param growth how many volumes to create if there are none that match
+ * @param node a volume server's {@code host:port}
+ * @param growth the number of volumes to create if none match
  */
 public record Placement(
         CollectionName collection, String replication, Ttl ttl, DiskType diskType, String dataCenter, String rack, String node,
         int growth) {
-    /** Default collection, default replication of the master, no time to live. */
+    /** The default collection, the master's default replication, and no TTL. */
     public static final Placement DEFAULT = new Placement(CollectionName.DEFAULT, "", Ttl.NONE, DiskType.HDD, "", "", "", 0);
 
     public Placement inCollection(String name) {
@@ -36,12 +36,12 @@ public record Placement(
         return new Placement(collection, replication, ttl, diskType, name, rack, node, growth);
     }
 
-    /** In this rack of the data center. */
+    /** Returns a copy restricted to a rack in the data center. */
     public Placement inRack(String name) {
         return new Placement(collection, replication, ttl, diskType, dataCenter, name, node, growth);
     }
 
-    /** On one volume server, {@code host:port}. */
+    /** Returns a copy restricted to one volume server, given as {@code host:port}. */
     public Placement onNode(String address) {
         return new Placement(collection, replication, ttl, diskType, dataCenter, rack, address, growth);
     }

@@ -18,12 +18,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a response as a stream with a timeout: a read fails if no byte comes for the given time. It requests a
- * few batches of buffers from the network at a time, so memory is bounded. Read and closed by one thread.
+ * A response body stream with a read timeout: a read fails if no data arrives for the given time. Memory is bounded,
+ * because only a few batches of buffers are requested at a time. Must be read and closed by a single thread.
  */
 final class ReadTimeoutInputStream extends InputStream implements BodySubscriber<InputStream> {
     private static final List<ByteBuffer> END = List.of();
-    /** Requested in advance, each 16 KiB. With one, network and reader would wait for each other all the time. */
+    /**
+     * Number of 16 KiB batches to prefetch. With only one, the network and the reader would constantly stall each
+     * other.
+     */
     private static final int BATCHES = 16;
 
     private final Duration timeout;
@@ -32,10 +35,8 @@ final class ReadTimeoutInputStream extends InputStream implements BodySubscriber
     private final Deque<ByteBuffer> current = new ArrayDeque<>();
     private boolean ended;
 
-    /** Guarded by this. */
     @GuardedBy("this")
     private Flow.@Nullable Subscription subscription;
-    /** Guarded by this. */
     @GuardedBy("this")
     private boolean closed;
     /** Written before the end marker is queued. */
@@ -103,7 +104,7 @@ final class ReadTimeoutInputStream extends InputStream implements BodySubscriber
         return next == null ? 0 : next.remaining();
     }
 
-    /** Drops the rest; the connection is reused only if the whole body has come. */
+    /** Discards the remainder. The connection is only reused if the whole body has been received. */
     @Override
     public void close() {
         synchronized (this) {
@@ -117,7 +118,11 @@ final class ReadTimeoutInputStream extends InputStream implements BodySubscriber
         arrived.add(END);
     }
 
-    /** @return false at the end */
+    /**
+     * Blocks until data is available.
+     *
+     * @return false at the end of the body
+     */
     private boolean fill() throws IOException {
         while (current.isEmpty()) {
             if (ended) return endOrFailure();

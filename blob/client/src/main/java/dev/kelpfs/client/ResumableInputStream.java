@@ -9,11 +9,11 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a read that continues at another server when one fails. The second server must send the rest of the same
- * content: the same checksum, from the next byte on. Read by one thread.
+ * A response body that fails over to another server mid-read. The new server must send the rest of the same content:
+ * same checksum, starting at the next byte. Not thread-safe.
  *
- * <p>A server that notices damage while it sends a whole file breaks off before the end. So a whole file is read again from its start then,
- * and what was read before is compared with it.
+ * <p>A server that detects corruption while sending a whole file aborts before the end. Whole-file reads therefore
+ * restart from the beginning and verify the bytes already returned against the new stream.
  */
 final class ResumableInputStream extends InputStream {
     private static final int MAX_RESUMPTIONS = 5;
@@ -28,7 +28,7 @@ final class ResumableInputStream extends InputStream {
     private final Reopen reopen;
     private final String etag;
     private final long end;
-    /** Over what was read of a whole file; null for a part of one. */
+    /** Running checksum of a whole-file read, or null for a range read. */
     private final @Nullable CRC32C checksum;
     private InputStream in;
     private long position;
@@ -36,10 +36,12 @@ final class ResumableInputStream extends InputStream {
     private boolean closed;
 
     /**
-     * @param offset where in the file the body begins
-     * @param bytes length of the body; without it the read cannot be resumed
+     * Wraps a body.
+     *
+     * @param offset the offset in the file at which the body starts
+     * @param bytes the body length; required for resuming
      * @param isWhole whether the body is the whole file
-     * @param etag checksum of the content; without it the read cannot be resumed
+     * @param etag the content checksum; required for resuming
      */
     ResumableInputStream(InputStream in, long offset, OptionalLong bytes, boolean isWhole, String etag, Reopen reopen) {
         this.in = in;
@@ -109,7 +111,7 @@ final class ResumableInputStream extends InputStream {
         if (checksum != null) requireSameStart(checksum);
     }
 
-    /** Skips what was read before. */
+    /** Skips the bytes already returned, verifying that they match. */
     private void requireSameStart(CRC32C before) throws IOException {
         CRC32C again = new CRC32C();
         byte[] piece = new byte[PIECE_BYTES];

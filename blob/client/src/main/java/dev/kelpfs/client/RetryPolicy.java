@@ -4,18 +4,18 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * When to retry: waits grow by half each time, from 0.1 to 6 seconds, until the timeout has passed. A pure
- * function without clock or randomness.
+ * Exponential backoff: delays grow by a factor of 1.5 from 0.1 to 6 seconds, until the timeout expires. Uses no clock
+ * or jitter.
  */
 record RetryPolicy(Duration timeout) {
     private static final long FIRST_WAIT_MILLIS = 100;
     private static final long MAX_WAIT_MILLIS = 6_000;
 
     /**
-     * How long to wait before the next round; empty when it is time to give up.
+     * Returns the delay before the next round, or empty to give up.
      *
-     * @param failedRounds number of failed rounds, at least 1
-     * @param elapsed time since the start of the first attempt
+     * @param failedRounds the number of failed rounds, at least 1
+     * @param elapsed the time since the first attempt started
      */
     Optional<Duration> waitAfter(int failedRounds, Duration elapsed) {
         Duration left = timeout.minus(elapsed);

@@ -9,14 +9,14 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Servers that did not answer in time, so that not every request waits for them. Each is remembered for a minute, or until it answers.
- * Bounded. Safe for all threads.
+ * Tracks servers that timed out, so that not every request has to wait for them. Each is remembered for one minute, or
+ * until it responds. Bounded and thread-safe.
  */
 public final class SilentServers {
     private static final int MAX_SERVERS = 1000;
     private static final Duration LIFE = Duration.ofMinutes(1);
 
-    /** By address, {@code host:port}. */
+    /** Keyed by {@code host:port}. */
     private final Cache<String, Boolean> silent;
 
     public SilentServers(Ticker ticker) {
@@ -24,22 +24,34 @@ public final class SilentServers {
                 .maximumSize(MAX_SERVERS).expireAfterWrite(LIFE).ticker(ticker::nanos).executor(Runnable::run).build();
     }
 
-    /** @param server {@code host:port} */
+    /**
+     * Marks a server as unresponsive.
+     *
+     * @param server {@code host:port}
+     */
     public void add(String server) {
         silent.put(server, true);
     }
 
-    /** Called when a server has answered. @param server {@code host:port} */
+    /**
+     * Clears the mark after a server has responded.
+     *
+     * @param server {@code host:port}
+     */
     public void remove(String server) {
         if (contains(server)) silent.invalidate(server);
     }
 
-    /** @param server {@code host:port} */
+    /**
+     * Returns whether a server is marked as unresponsive.
+     *
+     * @param server {@code host:port}
+     */
     public boolean contains(String server) {
         return silent.getIfPresent(server) != null;
     }
 
-    /** The same servers in the same order, but those that are silent come last. */
+    /** Returns the servers with unresponsive ones moved to the end, otherwise preserving order. */
     public List<Location> last(List<Location> servers) {
         List<Location> order = new ArrayList<>(servers);
         order.sort(Comparator.comparing(server -> contains(server.url())));

@@ -2,7 +2,7 @@ package dev.kelpfs.client;
 
 import java.time.Duration;
 
-/** Waits between two attempts. An interrupt fails the operation, and the thread stays interrupted. */
+/** Sleeps between attempts. An interrupt fails the operation and preserves the thread's interrupt status. */
 final class Sleeper {
     private Sleeper() {}
 

@@ -4,14 +4,14 @@ import dev.kelpfs.core.Ticker;
 import java.time.Duration;
 
 /**
- * The time that one operation may take in all, over every server that it asks. Immutable.
+ * The overall time budget of one operation, across all servers that it contacts. Immutable.
  *
- * <p>Each step gets a share of what is left, so that a server that never answers leaves time for the others.
+ * <p>Each step gets a share of the remaining time, so that an unresponsive server leaves time for the others.
  */
 final class TimeLimit {
-    /** A read ends when no server has sent anything for so long, unless the client retries for longer. */
+    /** A read fails once no server has sent anything for this long, unless the client's retry timeout is longer. */
     static final Duration SILENCE = Duration.ofSeconds(30);
-    /** So that a step late in the operation can still succeed. */
+    /** Minimum time per step, so that late steps can still succeed. */
     private static final Duration SHORTEST_STEP = Duration.ofSeconds(1);
 
     private final Ticker ticker;
@@ -24,12 +24,12 @@ final class TimeLimit {
         this.length = length;
     }
 
-    /** Starts the time of a read: until its response begins. */
+    /** Starts the budget for a read, which covers the time until the response starts. */
     static TimeLimit ofRead(ClientOptions options) {
         return new TimeLimit(options.ticker(), longer(options.retryTimeout(), SILENCE));
     }
 
-    /** Starts the time of an upload, without that for its bytes. */
+    /** Starts the budget for an upload, excluding transfer time. */
     static TimeLimit ofUpload(ClientOptions options) {
         return new TimeLimit(options.ticker(), longer(options.retryTimeout(), options.requestTimeout()));
     }
@@ -42,22 +42,26 @@ final class TimeLimit {
         return one.compareTo(other) < 0 ? one : other;
     }
 
-    /** A part of this time, from now on. @param longest upper limit of its length */
+    /**
+     * Returns a nested budget that starts now.
+     *
+     * @param max the upper bound on its length
+     */
     TimeLimit atMost(Duration longest) {
         return new TimeLimit(ticker, shorter(left(), longest));
     }
 
-    /** The rest; zero if the time is over. */
+    /** Returns the remaining time, or zero if it has expired. */
     Duration left() {
         Duration left = length.minus(ticker.since(startNanos));
         return left.isNegative() ? Duration.ZERO : left;
     }
 
     /**
-     * The time for the next step.
+     * Returns the time for the next step.
      *
-     * @param steps how many are to come, this one included
-     * @param most upper limit of the result
+     * @param steps the number of remaining steps, including this one
+     * @param max the upper bound on the result
      */
     Duration share(int steps, Duration most) {
         return shorter(longer(Duration.ofNanos(left().toNanos() / steps), SHORTEST_STEP), most);

@@ -14,9 +14,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * Gets tokens for clusters whose volume servers require them. It fetches none until a server has refused a request
- * without one; from then on every request fetches one first. Servers that have the key for reads sign their tokens
- * themselves, so that they can read while no master answers. Safe for all threads; every call blocks.
+ * Obtains tokens for clusters whose volume servers require them. None is fetched until a server denies a request
+ * without one; after that, every request fetches one first. Servers that hold the read key sign their own tokens, so
+ * they can read during a master outage. Thread-safe; every call blocks.
  *
  * <p>Source: docs/protocol/configuration.md, Tokens.
  */
@@ -34,7 +34,11 @@ final class TokenProvider {
     private volatile boolean writesGuarded;
     private volatile boolean readsGuarded;
 
-    /** @param ownReadTokens signs tokens to read; empty if there is no key */
+    /**
+     * Creates a provider.
+     *
+     * @param ownReadTokens signs read tokens locally; returns the empty string if there is no key
+     */
     TokenProvider(MasterClient masters, Function<FileId, String> ownReadTokens, ClientOptions options, Executor threads) {
         this.masters = masters;
         this.ownReadTokens = ownReadTokens;
@@ -43,12 +47,12 @@ final class TokenProvider {
         this.http = new LazyHttpClient(options.tls().http().client().connectTimeout(CONNECT_TIMEOUT).executor(threads));
     }
 
-    /** A token to change a file; empty while no server has required one. */
+    /** Returns a write token for a file, or the empty string if no server has required one yet. */
     String toWrite(FileId id) throws KelpException {
         return writesGuarded ? masters.writeToken(id) : "";
     }
 
-    /** A token to read a file; empty while no server has required one. */
+    /** Returns a read token for a file, or the empty string if no server has required one yet. */
     String toRead(FileId id, TimeLimit time) throws KelpException {
         String own = ownReadTokens.apply(id);
         if (!own.isEmpty()) return own;
@@ -56,24 +60,24 @@ final class TokenProvider {
     }
 
     /**
-     * Another token after a server has refused a read: from now on every read gets one.
+     * Returns a replacement token after a server denied a read, and enables tokens for all later reads.
      *
-     * @param refused the token that was sent; empty for none
-     * @return empty if there is no other one
+     * @param rejected the token that was sent, or empty if none
+     * @return empty if no other token is available
      */
     Optional<String> toReadAfter(String refused, FileId id, TimeLimit time) throws KelpException {
-        // A key here may be older or newer than that of the volume servers.
+        // The local key may be older or newer than the volume servers' key.
         if (!refused.isEmpty() && ownReadTokens.apply(id).isEmpty()) return Optional.empty();
         readsGuarded = true;
         return Optional.of(readToken(id, time));
     }
 
-    /** Called when a server refused a change without a token: from now on every change gets one. */
+    /** Enables tokens for all later writes. Called when a server denies a write without one. */
     void requireForWrites() {
         writesGuarded = true;
     }
 
-    /** Masters issue read tokens over HTTP only. */
+    /** Fetches a read token over HTTP, the only way that masters issue them. */
     private String readToken(FileId id, TimeLimit time) throws KelpException {
         IOException last = null;
         int overload = 0;

@@ -10,11 +10,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which servers hold which volumes, as the leader reports it over a stream. Each new stream starts a
- * <em>generation</em>: its first message about a volume replaces the older locations. Older locations of other volumes
- * stay usable for a while, because a new leader does not know all volumes yet. Bounded. Safe for all threads.
+ * Maps volumes to servers, as streamed by the leader. Each new stream starts a <em>generation</em>, whose first message
+ * about a volume replaces that volume's older locations. Older locations of other volumes remain usable for a while,
+ * because a new leader does not know all volumes yet. Bounded and thread-safe.
  *
- * <p>Source: docs/protocol/master.md, Location cache of clients.
+ * <p>Source: docs/protocol/master.md, Client location cache.
  */
 final class VolumeLocationMap {
     private static final int GENERATIONS_KEPT = 5;
@@ -23,19 +23,22 @@ final class VolumeLocationMap {
     private record Entry(long generation, List<Location> servers) {}
 
     private final int mostVolumes;
-    // All guarded by this.
     @GuardedBy("this")
     private final Map<Integer, Entry> normal = new HashMap<>();
     @GuardedBy("this")
     private final Map<Integer, Entry> erasureCoded = new HashMap<>();
     private long generation;
 
-    /** @param mostVolumes maximum number of volumes; further ones are not stored */
+    /**
+     * Creates an empty map.
+     *
+     * @param maxVolumes the maximum number of volumes; further volumes are not stored
+     */
     VolumeLocationMap(int mostVolumes) {
         this.mostVolumes = mostVolumes;
     }
 
-    /** Starts a generation for a new stream; removes the locations of much older ones. */
+    /** Starts a generation for a new stream, and evicts locations from much older generations. */
     synchronized void begin() {
         generation++;
         long oldest = generation - GENERATIONS_KEPT;
@@ -43,13 +46,13 @@ final class VolumeLocationMap {
         erasureCoded.values().removeIf(entry -> entry.generation < oldest);
     }
 
-    /** Called when the current stream has sent all locations: removes those of older generations. */
+    /** Evicts all locations from older generations. Called when the current stream has sent all locations. */
     synchronized void complete() {
         normal.values().removeIf(entry -> entry.generation < generation);
         erasureCoded.values().removeIf(entry -> entry.generation < generation);
     }
 
-    /** Applies a message of the current stream. A volume that is both new and deleted in one message stays. */
+    /** Applies a message from the current stream. A volume listed as both new and deleted is kept. */
     synchronized void apply(VolumeLocation change) {
         Location server = new Location(
                 change.getUrl(), change.getPublicUrl().isEmpty() ? change.getUrl() : change.getPublicUrl(),
@@ -59,8 +62,8 @@ final class VolumeLocationMap {
     }
 
     /**
-     * Servers of a volume; empty if none is known. The newer generation wins; in the same one, a normal volume wins
-     * over an erasure coded one.
+     * Returns a volume's servers, or an empty list if none are known. The newer generation wins; within a generation, a
+     * normal volume wins over an erasure-coded one.
      */
     synchronized List<Location> find(VolumeId volume) {
         Entry plain = normal.get(volume.bits());
@@ -69,7 +72,7 @@ final class VolumeLocationMap {
         return best == null ? List.of() : best.servers;
     }
 
-    /** Removes the locations of a volume, which turned out to be wrong, unless others have come meanwhile. */
+    /** Removes a volume's stale locations, unless they have been updated in the meantime. */
     synchronized void forget(VolumeId volume, List<Location> wrong) {
         if (!find(volume).equals(wrong)) return;
         normal.remove(volume.bits());

@@ -16,24 +16,24 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the servers of volumes: from the stream of the leader if possible, else by a lookup that is cached for ten
- * minutes. Concurrent lookups of one volume are combined. While no master answers, known servers stay known. Safe for
- * all threads.
+ * Resolves volume locations from the leader's stream if possible, and otherwise by a lookup that is cached for ten
+ * minutes. Concurrent lookups of the same volume are coalesced. Known locations are retained during a master outage.
+ * Thread-safe.
  */
 final class VolumeLocations {
     private static final Duration LIFE = Duration.ofMinutes(10);
     private static final int MAX_CACHED = 10_000;
 
-    /** Asks the masters. */
+    /** Queries the masters. */
     @FunctionalInterface
     interface LookUp {
         VolumeLookup ask(VolumeId volume, TimeLimit time) throws KelpException;
     }
 
-    /** Lets one thread at a time look a volume up. */
+    /** Serializes the lookups of one volume. */
     private static final class Turn {
         private final ReentrantLock lock = new ReentrantLock();
-        /** The latest answer; written by the holder of the lock. */
+        /** The latest result. Written only by the lock holder. */
         private volatile @Nullable VolumeLookup answer;
     }
 
@@ -59,25 +59,25 @@ final class VolumeLocations {
     }
 
     /**
-     * Servers of a volume in the order in which to try them; empty if there is no such volume.
+     * Returns a volume's servers in preferred order, or an empty list if the volume does not exist.
      *
-     * @throws KelpException if they are not known and no master answers in time, or if none of them can be reached
+     * @throws KelpException if the locations are unknown and the lookup times out, or none of the servers is reachable
      */
     List<Location> find(VolumeId volume, TimeLimit time) throws KelpException {
         List<Location> servers = remembered(volume);
         return inReadOrder(servers.isEmpty() ? ask(volume, time) : servers);
     }
 
-    /** Asks the masters, ignoring cached locations, which turned out to be wrong. */
+    /** Queries the masters, bypassing cached locations that turned out to be stale. */
     List<Location> refresh(VolumeId volume, TimeLimit time) throws KelpException {
         return inReadOrder(ask(volume, time));
     }
 
     /**
-     * The same for callers that can go on with the locations that they have.
+     * Like {@link #refresh}, but for callers that can fall back to the locations they already have.
      *
-     * @return empty if no master has answered in time
-     * @throws KelpException if a master says that none of the servers can be reached
+     * @return empty if no master responded in time
+     * @throws KelpException if a master reports that none of the servers is reachable
      */
     Optional<List<Location>> refreshIfAnswered(VolumeId volume, TimeLimit time) throws KelpException {
         VolumeLookup answer;
@@ -106,7 +106,7 @@ final class VolumeLocations {
         await(turn, volume, time);
         try {
             VolumeLookup answer = turn.answer;
-            // Else another thread was answered meanwhile.
+            // Otherwise another thread has completed a lookup in the meantime.
             if (answer == null || answer == before) {
                 List<Location> followed = locationMap.find(volume);
                 answer = lookUp.ask(volume, time);
@@ -130,7 +130,9 @@ final class VolumeLocations {
         return answer.found().getOrDefault(volume, List.of());
     }
 
-    /** Waits no longer than the time of the caller, which may end before that of the thread that asks. */
+    /**
+     * Acquires the lookup lock within the caller's time limit, which may be shorter than that of the thread holding it.
+     */
     private static void await(Turn turn, VolumeId volume, TimeLimit time) throws KelpException {
         try {
             if (turn.lock.tryLock(time.left().toMillis(), TimeUnit.MILLISECONDS)) return;

@@ -13,10 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 
-/** Sends HTTP requests to volume servers. Every wait has a timeout. Safe for all threads; every call blocks. */
+/** Sends HTTP requests to volume servers. Every wait has a timeout. Thread-safe; every call blocks. */
 final class VolumeServerClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-    /** Slowest accepted upload. */
+    /** Minimum expected upload rate. */
     private static final long SLOWEST_BYTES_PER_SECOND = 1 << 20;
     private static final int MAX_REASON_BYTES = 1000;
 
@@ -31,7 +31,7 @@ final class VolumeServerClient {
                 .executor(threads));
     }
 
-    /** A response whose body has not been read. Close it. */
+    /** A response with an unread body. The caller must close it. */
     record Response(HttpRequest request, int status, HttpHeaders headers, InputStream body) implements AutoCloseable {
         boolean isOk() {
             return status >= 200 && status < 300;
@@ -45,7 +45,7 @@ final class VolumeServerClient {
             return header("ETag").replace("\"", "");
         }
 
-        /** Reads the reason of the refusal, closes the response, and returns an exception. */
+        /** Reads the error message, closes the response, and returns the corresponding exception. */
         KelpException refusal() {
             String reason;
             try (InputStream in = body) {
@@ -56,7 +56,7 @@ final class VolumeServerClient {
             return new KelpException(request.method() + " " + request.uri() + " returned " + status + (reason.isEmpty() ? "" : ": " + reason), status);
         }
 
-        /** Reads a short rest of the body, so that the connection can be reused. */
+        /** Drains a short remainder of the body, so that the connection can be reused. */
         @Override
         public void close() {
             try (InputStream in = body) {
@@ -67,20 +67,24 @@ final class VolumeServerClient {
         }
     }
 
-    /** Whether a filer passes the requests on. It takes no gRPC calls for volume servers. */
+    /** Returns whether requests are proxied through a filer, which does not forward gRPC calls to volume servers. */
     boolean isThroughFiler() {
         return !options.habits().filer().isEmpty();
     }
 
-    /** The address, {@code host:port}, at which this client reaches a server. */
+    /** Returns the {@code host:port} at which this client reaches a server. */
     String addressOf(Location server) {
         if (isThroughFiler()) return options.habits().filer();
         return options.habits().publicUrls() ? server.publicUrl() : server.url();
     }
 
-    /** @param pathAndQuery path and query of the file, without the leading slash */
+    /**
+     * Starts building a request.
+     *
+     * @param pathAndQuery the file's path and query, without the leading slash
+     */
     HttpRequest.Builder request(Location server, String pathAndQuery, String token) {
-        // Source: docs/protocol/filer-http.md, Chunks of files.
+        // Source: docs/protocol/filer-http.md, Chunk proxy.
         String path = isThroughFiler() ? "/?proxyChunkId=" + pathAndQuery.replace('?', '&') : "/" + pathAndQuery;
         URI uri = URI.create(PublicUrl.of(options.tls().http().scheme(), addressOf(server), path));
         HttpRequest.Builder builder = HttpRequest.newBuilder(uri)
@@ -88,17 +92,25 @@ final class VolumeServerClient {
         return token.isEmpty() ? builder : builder.header("Authorization", "Bearer " + token);
     }
 
-    /** The longest time in which an upload may send its bytes. */
+    /** Returns the time allowed for transferring an upload's bytes. */
     static Duration transferTime(long uploadBytes) {
         return Duration.ofSeconds(uploadBytes / SLOWEST_BYTES_PER_SECOND);
     }
 
-    /** @throws KelpException if there was no answer; whether the request arrived is then unknown */
+    /**
+     * Sends a request.
+     *
+     * @throws KelpException if there was no response; the request may or may not have arrived
+     */
     Response send(HttpRequest request) throws KelpException {
         return send(request, false);
     }
 
-    /** The same. @param large whether this is a GET whose response has at least {@link BlockingReads#LEAST_BYTES} bytes */
+    /**
+     * Sends a request, using a blocking socket for large plaintext reads.
+     *
+     * @param large whether this is a GET for at least {@link BlockingReads#MIN_BYTES} bytes
+     */
     Response send(HttpRequest request, boolean large) throws KelpException {
         try {
             Duration pause = TimeLimit.shorter(options.requestTimeout(), TimeLimit.SILENCE);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Ids over one stream instead of by single calls. */
+/** Tests assigning ids over one stream instead of unary calls. */
 class AssignStreamTest {
     private FakeCluster cluster;
     private KelpClient client;

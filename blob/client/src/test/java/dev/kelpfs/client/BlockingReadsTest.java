@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Reads of large parts, which take another way than small ones. */
+/** Tests large range reads, which use a different code path than small ones. */
 class BlockingReadsTest {
     private static final ByteRange PART = ByteRange.of(5, BlockingReads.LEAST_BYTES);
 
@@ -94,7 +94,7 @@ class BlockingReadsTest {
         }
     }
 
-    /** Sends one byte after some timeouts of its socket. */
+    /** Returns a stream that delivers one byte after the given number of socket timeouts. */
     private static InputStream after(int timeouts) {
         return new InputStream() {
             private int left = timeouts;
@@ -123,7 +123,7 @@ class BlockingReadsTest {
                 .hasMessageContaining("no data received for 1000 ms");
     }
 
-    /** As small reads do, also in a program that wants none for its own connections. */
+    /** Redirects are followed as for small reads, even if the application has disabled them globally. */
     @Test
     void redirectsAreFollowedWithTheRange() throws IOException {
         HttpServer server = HttpServer.create(FakeCluster.loopback(), 0);

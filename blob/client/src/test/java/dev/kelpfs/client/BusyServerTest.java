@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reads and deletes at overloaded servers. */
+/** Tests reads and deletes against overloaded servers. */
 class BusyServerTest {
     private static final byte[] HELLO = "hello".getBytes(StandardCharsets.US_ASCII);
 
@@ -42,7 +42,7 @@ class BusyServerTest {
         }
     }
 
-    /** The read waited for a master to tell where the file is, which was known. */
+    /** Regression test: the read waited for a master lookup even though the location was already known. */
     @ParameterizedTest
     @ValueSource(ints = {429, 500, 503})
     void aReadGoesOnWithTheKnownServersWhileNoMasterAnswers(int failure) throws IOException {
@@ -50,19 +50,19 @@ class BusyServerTest {
             StoredFile stored = client.put(NewFile.of(HELLO), Placement.DEFAULT);
             assertThat(client.get(stored.id()).orElseThrow().readAll()).isEqualTo(HELLO);
             cluster.stopMaster();
-            // Two in the first round, one in the second. Each later round waits twice as long for a master.
+            // Two failures in the first round, one in the second. Each later round waits twice as long for a master.
             cluster.failures.addAll(Collections.nCopies(3, failure));
             assertThat(client.get(stored.id()).orElseThrow().readAll()).isEqualTo(HELLO);
             assertThat(cluster.failures).isEmpty();
         }
     }
 
-    /** Each waited for half a minute, and so did the clients of filers and gateways. */
+    /** Regression test: every request waited for 30 seconds, and so did the clients of filers and gateways. */
     @Test
     void laterInAnOutageRequestsOfServersAreTriedOnce() throws IOException {
         AtomicLong nanos = new AtomicLong();
         ClientOptions usual = ClientOptions.of(cluster.masterAddress()).forServer().withoutFollowing();
-        // A second passes between any two looks at the clock.
+        // The clock advances one second on every read.
         ClientOptions options = new ClientOptions(usual.masters(), usual.retryTimeout(), usual.requestTimeout(), usual.chunks(),
                 usual.habits(), () -> nanos.addAndGet(1_000_000_000));
         try (KelpClient client = KelpClient.connect(options)) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Large files are stored in chunks, with the chunk manifest under the file's own id. */
+/** Tests that large files are stored in chunks, with the chunk manifest under the file's own id. */
 class ChunksTest {
     private static final int CHUNK = 1000;
     private static final Pattern ENTRY = Pattern.compile("\\{\"fid\":\"([^\"]+)\",\"offset\":(\\d+),\"size\":(\\d+)}");
@@ -103,7 +103,7 @@ class ChunksTest {
 
         assertThatThrownBy(() -> client.put(NewFile.of(refusedLater), Placement.DEFAULT)).hasMessageContaining("the disk is gone");
 
-        // Chunks whose upload had not started when the content failed are not sent.
+        // Chunks whose upload had not started when the source failed are never sent.
         long sent = cluster.requests.stream().filter(request -> request.startsWith("POST")).count();
         assertThat(cluster.batchDeleted).isNotEmpty().hasSize((int) sent);
         assertThat(cluster.files.values()).noneMatch(file -> file.query().contains("cm="));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Clients report servers that failed a write to the master. */
+/** Tests that clients report servers that failed a write to the master. */
 class FailedWriteReporterTest {
     private static final int ROUNDS = 50;
     private static final NewFile FILE = NewFile.of(new byte[1]);
@@ -72,7 +72,7 @@ class FailedWriteReporterTest {
             nanos.addAndGet(Duration.ofSeconds(2).toNanos());
             failToStore();
         }
-        // When the master has closed, it has received all reports.
+        // Once the master has stopped, it has received all reports.
         cluster.stopMaster();
         assertThat(cluster.reported).as("reporting stops after the UNIMPLEMENTED response").hasSizeLessThan(ROUNDS);
     }

@@ -22,23 +22,23 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A master and volume servers that answer over real sockets, and misbehave when told. All servers hold the same files. */
+/** A fake master and fake volume servers on real sockets, with fault injection. All servers share the same files. */
 final class FakeCluster implements AutoCloseable {
-    /** Status codes that a volume server returns instead of handling the next requests, each used once. */
+    /** Status codes to return instead of handling the next volume server requests; each is used once. */
     final Queue<Integer> failures = new ConcurrentLinkedQueue<>();
-    /** Number of bytes after which a GET is cut; each used once. */
+    /** Byte counts after which the next GET responses are aborted; each is used once. */
     final Queue<Integer> cuts = new ConcurrentLinkedQueue<>();
-    /** Whether the data before a cut is damaged. */
+    /** If true, the data sent before an abort is corrupted. */
     volatile boolean damagesBeforeCut;
     final List<String> requests = Collections.synchronizedList(new ArrayList<>());
     final List<String> batchDeleted = Collections.synchronizedList(new ArrayList<>());
     final Map<String, StoredForm> files = new ConcurrentHashMap<>();
     final FakeMaster master;
-    /** Servers that clients reported, in order. */
+    /** Servers reported by clients, in order. */
     final List<String> reported = Collections.synchronizedList(new ArrayList<>());
-    /** Whether the master supports reports; those of SeaweedFS do not. */
+    /** If true, the master supports failure reports; SeaweedFS masters do not. */
     volatile boolean takesReports = true;
-    /** The token that volume servers require; empty for none. */
+    /** Token required by the volume servers, or empty for none. */
     volatile String token = "";
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -47,7 +47,7 @@ final class FakeCluster implements AutoCloseable {
     private RpcServer masterServer;
     private final List<FakeVolumeServer> servers = new ArrayList<>();
 
-    /** An upload as a volume server stores it. */
+    /** An upload as stored by a volume server. */
     record StoredForm(String partHead, byte[] content, String query, Map<String, List<String>> headers) {}
 
     FakeCluster(int volumeServers) throws IOException {
@@ -85,13 +85,13 @@ final class FakeCluster implements AutoCloseable {
         return servers.size();
     }
 
-    /** Stops the master's gRPC. */
+    /** Stops the master's gRPC server. */
     void stopMaster() {
         master.endStreams();
         masterServer.close(Duration.ZERO);
     }
 
-    /** Starts it again at the same port. */
+    /** Restarts the master on the same port. */
     void startMaster() throws IOException {
         masterServer = serveMaster(masterPort);
     }
@@ -109,7 +109,7 @@ final class FakeCluster implements AutoCloseable {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     }
 
-    /** An address without a listener: no other program gets such a port by chance. */
+    /** Returns an address with no listener, on a port that no other process is assigned by chance. */
     static ServerAddress deadMaster() {
         return new ServerAddress("127.0.0.1", 1, 1);
     }

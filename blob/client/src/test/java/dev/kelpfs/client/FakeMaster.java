@@ -23,22 +23,22 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The master of a {@link FakeCluster}: gives ids of volume 3, which all of its servers hold. */
+/** The master of a {@link FakeCluster}. Assigns ids in volume 3, which is on all of the cluster's servers. */
 final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements AutoCloseable {
-    /** Failures for the next requests, each used once. */
+    /** Failures to return for the next requests; each is used once. */
     final Queue<Status> failures = new ConcurrentLinkedQueue<>();
     final List<AssignRequest> assigns = Collections.synchronizedList(new ArrayList<>());
     final AtomicInteger lookUps = new AtomicInteger();
     final AtomicInteger streams = new AtomicInteger();
-    /** Whether it leaves assign requests without a response, like a paused process. */
+    /** If true, assign requests get no response, as with a paused process. */
     volatile boolean hangs;
-    /** The master that it names as the leader; empty for none. */
+    /** Master reported as the leader, or empty for none. */
     volatile String leader = "";
-    /** Whether it supports assignments over a stream. */
+    /** If true, streaming assignment is supported. */
     volatile boolean streaming = true;
-    /** The token that a lookup returns, if it differs from that of the cluster. */
+    /** Token returned by lookups, if it differs from the cluster's. */
     volatile String writeToken = "";
-    /** Numbers of the servers that it reports for volume 3. */
+    /** Indexes of the servers reported for volume 3. */
     volatile List<Integer> holders;
 
     private final FakeCluster cluster;
@@ -194,7 +194,7 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements AutoClosea
         };
     }
 
-    /** A message about one server. */
+    /** Returns a location message for one server. */
     VolumeLocation.Builder at(int server) {
         return VolumeLocation.newBuilder()
                 .setUrl(cluster.server(server).url()).setGrpcPort(cluster.server(server).grpcPort())

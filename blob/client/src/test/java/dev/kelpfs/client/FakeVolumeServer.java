@@ -22,16 +22,16 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** One volume server of a {@link FakeCluster}: HTTP and the batch delete. */
+/** A volume server in a {@link FakeCluster}. Supports HTTP and batch deletes. */
 final class FakeVolumeServer implements AutoCloseable {
     private final FakeCluster cluster;
     private final HttpServer http;
     private final RpcServer rpc;
     private final int httpPort;
     private final int grpcPort;
-    /** Whether it leaves requests without a response, like a paused process. */
+    /** If true, requests get no response, as with a paused process. */
     volatile boolean hangs;
-    /** How many requests it has left without a response. */
+    /** Number of requests left without a response. */
     final AtomicInteger unanswered = new AtomicInteger();
 
     FakeVolumeServer(FakeCluster cluster, RpcRuntime runtime, ExecutorService threads) throws IOException {
@@ -55,7 +55,7 @@ final class FakeVolumeServer implements AutoCloseable {
                 .setGrpcPort(grpcPort).setDataCenter(dataCenter()).build();
     }
 
-    /** A data center of its own. */
+    /** Returns a data center name unique to this server. */
     String dataCenter() {
         return "dc-" + httpPort;
     }
@@ -64,7 +64,7 @@ final class FakeVolumeServer implements AutoCloseable {
         return grpcPort;
     }
 
-    /** Closes the server like a crash. */
+    /** Stops the server abruptly, as in a crash. */
     void stop() {
         http.stop(0);
         rpc.close();
@@ -191,7 +191,7 @@ final class FakeVolumeServer implements AutoCloseable {
             if (file == null) return result.setStatus(404).setError("not found").build();
             if (file.query().contains("cm=true")) return result.setStatus(406).setError("ChunkManifest").build();
             if (id.endsWith("00000bad")) return result.setStatus(500).setError("injected failure").build();
-            // Real servers do not forward a batch delete, so each one deletes only its own copy.
+            // Real servers do not forward a batch delete, so each deletes only its own replica.
             cluster.batchDeleted.add(id + " at " + url());
             return result.setStatus(202).build();
         }

@@ -21,7 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** How a client learns the locations of volumes. */
+/** Tests how a client learns volume locations. */
 class FollowTest {
     private static final Duration LIMIT = Await.LONGEST;
     private static final VolumeId THREE = new VolumeId(3);
@@ -168,7 +168,10 @@ class FollowTest {
         assertThat(List.of(round.next(), round.next(), round.next())).containsExactly(Optional.of(M2), Optional.of(M3), Optional.of(M1));
     }
 
-    /** On a busy machine the other one may take longer than the first attempt lasts, and is doubted, too; so there are several tries. */
+    /**
+     * On a busy machine the healthy master may also miss the first attempt's deadline and become suspect, so the test
+     * retries.
+     */
     @Test
     void aLeaderThatHangsIsAskedOnce() throws Exception {
         List<Integer> wanted = List.of(1, 3);
@@ -177,7 +180,11 @@ class FollowTest {
         assertThat(asked).as("calls to the hung master, which is then suspect even with an open stream, and to the healthy one").isEqualTo(wanted);
     }
 
-    /** @return how often the leader and the other master were asked */
+    /**
+     * Assigns ids while the leader hangs.
+     *
+     * @return the number of requests received by the leader and by the other master
+     */
     private static List<Integer> assignWhileTheLeaderHangs() throws Exception {
         try (FakeCluster paused = new FakeCluster(1);
                 FakeCluster healthy = new FakeCluster(1);
@@ -199,7 +206,7 @@ class FollowTest {
             FileId id = client.put(NewFile.of(new byte[1]), Placement.DEFAULT).id();
             client.get(id).orElseThrow().readAll();
             Await.until("the client follows the master", LIMIT, () -> cluster.master.followerCount() == 1);
-            // Again and again: on a busy machine, the client may have given up this stream for another one.
+            // Announce repeatedly: on a busy machine, the client may have replaced this stream with a new one.
             Await.until("both changes arrive", LIMIT, () -> {
                 cluster.master.announce(cluster.master.at(1).addDeletedVids(3));
                 cluster.master.announce(cluster.master.at(0).addNewVids(8));
@@ -250,11 +257,12 @@ class FollowTest {
         }
     }
 
-    /** With a reset of the back-off alone, the first call after a failed one is faster than the connection, and fails. */
+    /** If only the backoff were reset, the first call after a failure would race ahead of the reconnect and fail. */
     @Test
     void theFirstCallReachesAMasterThatIsBack() throws Exception {
         try (FakeCluster cluster = new FakeCluster(1)) {
-            // Who follows the master connects by itself, perhaps just before the master is back, and the call would share that failure.
+            // A following client reconnects in the background, possibly just before the master is back, and the call
+            // would share that failure.
             ClientOptions once = ClientOptions.of(cluster.masterAddress()).withRetryTimeout(Duration.ZERO).withoutFollowing();
             try (KelpClient client = KelpClient.connect(once)) {
                 for (int round = 0; round < 6; round++) {

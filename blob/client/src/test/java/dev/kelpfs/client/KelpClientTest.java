@@ -188,7 +188,7 @@ class KelpClientTest {
         assertThat(cluster.requests.stream().filter(request -> request.startsWith("GET"))).hasSize(4 + 3);
     }
 
-    /** A server that finds damage while it sends a file breaks off before its end. */
+    /** A server that detects corruption while sending a file aborts the response before the end. */
     @Test
     void aReadThatBreaksOffFailsWhenItsStartWasDamaged() throws IOException {
         StoredFile stored = client.put(NewFile.of(new byte[100_000]), Placement.DEFAULT);
@@ -201,7 +201,8 @@ class KelpClientTest {
     @Test
     void aReadThatBreaksOffFailsWhenTheRestIsOfAnotherContent() throws IOException {
         StoredFile stored = client.put(NewFile.of(new byte[1000]), Placement.DEFAULT);
-        // Several, because the HTTP client repeats a request if the end of the connection overtakes the beginning of the response.
+        // Several aborts, because the HTTP client retries a request if it sees the connection close before the start of
+        // the response.
         cluster.cuts.addAll(List.of(10, 10, 10));
         try (FileContent content = client.get(stored.id()).orElseThrow()) {
             cluster.files.put("/" + stored.id(), new StoredForm("", new byte[2000], "", java.util.Map.of()));
@@ -287,7 +288,7 @@ class KelpClientTest {
         assertThatThrownBy(() -> client.upload(place, HELLO)).as("the token is refreshed only once").hasMessageContaining("401");
     }
 
-    /** Each change waited for 30 seconds for masters that are out of reach. */
+    /** Regression test: every modification waited 30 seconds for unreachable masters. */
     @Test
     void aClientThatReachesOnlyAFilerDoesNotWaitForMasters() throws IOException {
         cluster.token = "secret";

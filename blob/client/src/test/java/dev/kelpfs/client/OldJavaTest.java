@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Programs that embed the client run on Java 17: it must work there without any JVM option. */
+/** Verifies that the client works on Java 17 without any JVM options, since applications that embed it run there. */
 class OldJavaTest {
     private static final Path JDKS = Path.of("/usr/lib/jvm");
 

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Servers that take requests and never answer, like a paused process. */
+/** Tests servers that accept requests but never respond, like a paused process. */
 class SilentServerTest {
     private static final VolumeId THREE = new VolumeId(3);
     private static final List<Location> SERVERS = List.of(new Location("a:1", "a:1", 2, ""));
@@ -32,7 +32,7 @@ class SilentServerTest {
                 usual.masters(), usual.retryTimeout(), usual.requestTimeout(), usual.chunks(), usual.habits(), nanos::get);
     }
 
-    /** It held up every read that began with it, each time anew. */
+    /** Regression test: the server stalled every read that tried it first, over and over. */
     @Test
     void readersAvoidASilentServer() throws IOException {
         try (FakeCluster cluster = new FakeCluster(2)) {
@@ -47,14 +47,14 @@ class SilentServerTest {
         }
     }
 
-    /** The first server took more time than the client had for all. */
+    /** Regression test: the first server used up the client's entire retry timeout. */
     @Test
     void anUploadGoesToAnotherServerAlsoIfItsRetryTimeIsShort() throws IOException {
         try (FakeCluster cluster = new FakeCluster(2)) {
             cluster.failures.add(500);
             cluster.master.holders = List.of(0);
             ClientOptions usual = ClientOptions.of(cluster.masterAddress());
-            // Each look at the clock is a second later.
+            // The clock advances one second on every read.
             ClientOptions hurried = new ClientOptions(
                     usual.masters(), Duration.ofMillis(200), usual.requestTimeout(), usual.chunks(), usual.habits(),
                     () -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(1)));
@@ -79,7 +79,7 @@ class SilentServerTest {
         assertThat(time.share(1, most)).as("final attempt").isEqualTo(Duration.ofSeconds(1));
     }
 
-    /** Readers of one volume waited for each other's lookups, one after the other. */
+    /** Regression test: readers of one volume queued behind each other's lookups. */
     @Test
     void aReaderWaitsForTheLookupOfAnotherOnlyAsLongAsItMay() throws Exception {
         CountDownLatch asked = new CountDownLatch(1);
@@ -106,7 +106,10 @@ class SilentServerTest {
         assertThat(locations.find(THREE, late)).isEqualTo(SERVERS);
     }
 
-    /** One failed read made a volume unknown until a master was back, although its server was well again. */
+    /**
+     * Regression test: one failed read dropped a volume's locations until a master was back, even though its server had
+     * recovered.
+     */
     @Test
     void knownServersStayKnownWhileNoMasterAnswers() throws KelpException {
         int[] lookups = new int[1];

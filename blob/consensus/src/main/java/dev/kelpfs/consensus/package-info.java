@@ -1,14 +1,14 @@
 /**
- * What the masters of a cluster agree on, and how. Start at {@link dev.kelpfs.consensus.membership.MasterQuorum}, which opens the
- * state of a master and takes part in its cluster.
+ * Consensus among a cluster's masters. Start with {@link dev.kelpfs.consensus.membership.MasterQuorum}, which opens a
+ * master's state and participates in its cluster.
  *
- * <p>The packages, in the order of their dependencies; each knows only those before it:
+ * <p>The packages are layered, and each depends only on those before it:
  *
  * <ul>
- *   <li>{@code state}: the durable state as a deterministic state machine, and the log of its commands;
- *   <li>{@code raft}: the same log on several masters;
- *   <li>{@code bootstrap}: finds the cluster of a master, founds new ones, adds and removes masters;
- *   <li>{@code membership}: connects the three.
+ *   <li>{@code state}: the durable state as a deterministic state machine, and its command log;
+ *   <li>{@code raft}: the same log, replicated across masters;
+ *   <li>{@code bootstrap}: cluster discovery and creation, and adding and removing masters;
+ *   <li>{@code membership}: ties the other three together.
  * </ul>
  */
 @NullMarked

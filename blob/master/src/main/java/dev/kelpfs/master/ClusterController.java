@@ -67,19 +67,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates and connects all parts that a leader needs during its term, except the routing of requests. These parts do not know
- * HTTP; they use gRPC only for streams and for calls to volume servers.
+ * Creates and wires all components that a leader needs during its term, except request routing. These components do not
+ * depend on HTTP, and use gRPC only for streams and calls to volume servers.
  */
 final class ClusterController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterController.class);
     private static final Duration TICK = Duration.ofSeconds(2);
     /**
-     * Servers of SeaweedFS need up to 11 s to reconnect to a new leader. Those that have not done so by the end of this
-     * time count as down.
+     * SeaweedFS servers need up to 11 s to reconnect to a new leader. Servers that have not reconnected within this
+     * time are considered down.
      */
     private static final Duration RECONNECT_LIMIT = Duration.ofSeconds(30);
 
-    /** Name of the lock that an admin server holds as long as it runs. */
+    /** Name of the lock that an admin server holds while it is running. */
     private static final String ADMIN_SERVER_LOCK = "admin-server";
 
     final LeadershipStatus leadership;
@@ -110,28 +110,32 @@ final class ClusterController implements AutoCloseable {
     private final RegistryUpdater registryUpdater;
     private final NodeRecovery nodeRecovery;
     private final boolean founded;
-    /** The cluster was founded from state of SeaweedFS, so volume servers still have to report the existing volumes. */
+    /**
+     * True if the cluster was created from SeaweedFS state, so volume servers have yet to report the existing volumes.
+     */
     private final boolean inherited;
     private final List<String> registeredUp;
     private final Ticker ticker;
     private final StateLog log;
     private final long term;
     private final PeriodicTask pulse;
-    /** Of the pulse alone. */
+    /** Confined to the periodic check's thread. */
     private boolean isComparisonDue = true;
     /** When a server last joined the topology. */
     private volatile long lastJoinNanos;
     private volatile boolean over;
-    /** True once no server that was up when this term began is missing any more. */
+    /** Set once every server that was up at the start of this term is accounted for. */
     private volatile boolean noneAwaited;
 
     /**
-     * @param log owned by the caller
-     * @param inheritance what is special about the state that this term starts with
-     * @param standby gives the topology to start with
-     * @param pings of volume servers during the election
-     * @param keyRandom generates the cookies of file ids
-     * @param threads for blocking work; owned by the caller
+     * Creates the components for a term.
+     *
+     * @param log the state log, owned by the caller
+     * @param inheritance facts about the state that this term starts with
+     * @param standby supplies the initial topology
+     * @param pings the volume server pings sent during the election
+     * @param keyRandom generates file id cookies
+     * @param threads runs blocking work; owned by the caller
      */
     ClusterController(
             MasterConfig config, InstantSource clock, Ticker ticker, StateLog log, MasterQuorum.Inheritance inheritance,
@@ -157,7 +161,7 @@ final class ClusterController implements AutoCloseable {
                 log, config.sequencer().numbering(config.server().ip() + ':' + address.httpPort(), clock), topology.largestCountedKey(),
                 topology.changeSignal()::advance);
         this.volumeIds = new VolumeIds(log);
-        // The keys are committed while everything else is made: the first clients wait for both.
+        // Commit the keys while the remaining components are created, since the first clients wait for both.
         if (inheritance.tailWasCut()) skipReservedIds();
         keys.start();
         this.registryUpdater = new RegistryUpdater(
@@ -212,9 +216,10 @@ final class ClusterController implements AutoCloseable {
     }
 
     /**
-     * Also tells the topology the ratios of erasure-coded volumes, which heartbeats do not contain.
+     * Returns the EC view of the cluster, and updates the topology with the shard ratios, which heartbeats do not
+     * carry.
      *
-     * @param withPlain whether volumes without shards are included, too
+     * @param withPlain whether to include volumes without shards
      */
     private EcCluster codedVolumes(boolean withPlain) {
         EcCluster cluster = EcCluster.of(withPlain ? topology.describe(VolumeFilter.ALL) : topology.describeCoded(), shardRatios);
@@ -230,17 +235,19 @@ final class ClusterController implements AutoCloseable {
                 leadership.down().stream().map(LeadershipStatus.DownServer::dataCenter).toList());
     }
 
-    /** The servers that have a volume according to the registry, for volumes that no connected server serves. */
+    /**
+     * Returns the servers that hold a volume according to the registry, for volumes that no connected server serves.
+     */
     VolumeLocator.Holders holders(VolumeId volume) {
         return registryUpdater.holders(volume);
     }
 
-    /** Names of the collections that have volumes on disconnected servers. */
+    /** Returns the names of collections with volumes on disconnected servers. */
     SortedSet<String> absentCollections() {
         return registryUpdater.absentCollections();
     }
 
-    /** Names of the collections that have erasure coded volumes on disconnected servers. */
+    /** Returns the names of collections with erasure-coded volumes on disconnected servers. */
     SortedSet<String> absentEcCollections() {
         return registryUpdater.absentEcCollections();
     }
@@ -257,14 +264,14 @@ final class ClusterController implements AutoCloseable {
     }
 
     /**
-     * False once this term is over or the lease is lost. A request that waited for a writable volume must not get one from the
-     * outdated topology of this term, even if the same master leads again.
+     * Returns false once this term has ended or the lease is lost. A request that waited for a writable volume must not
+     * get one from this term's stale topology, even if the same master is re-elected.
      */
     private boolean mayAssign() {
         return !over && log.leadership().term() == term && log.holdsLease();
     }
 
-    /** Skips a range of keys and volume ids, because the removed end of the log may have held the last reservation. */
+    /** Skips a range of keys and volume ids, because the truncated log tail may have held the last reservation. */
     private void skipReservedIds() {
         LOG.warn("Truncated an incomplete write at the end of the master's log after a crash;" + " skipping a range of keys and volume ids so that none is assigned twice");
         keys.skip(0);
@@ -281,8 +288,8 @@ final class ClusterController implements AutoCloseable {
     }
 
     /**
-     * True while servers may still report volumes that this leader does not know: volumes from before the cluster was founded,
-     * or erasure coded volumes that masters of older releases did not register. Never waits.
+     * Returns whether servers may still report volumes unknown to this leader: volumes that predate the cluster, or
+     * erasure-coded volumes that older releases did not register. Never blocks.
      */
     boolean expectsUnknownVolumes() {
         if (isAdopting() && ticker.since(lastJoinNanos).compareTo(GrowthReadiness.DEFAULT.adoptionWait()) < 0) return true;
@@ -290,7 +297,7 @@ final class ClusterController implements AutoCloseable {
         return !noneAwaited;
     }
 
-    /** True if the server was up before this term and has neither reconnected nor been found to be down. */
+    /** Returns whether the server was up before this term and has neither reconnected nor been marked down. */
     private boolean isAwaited(String nodeId) {
         return topology.liveness(nodeId).filter(liveness -> liveness != NodeLiveness.CONFIRMED).isPresent();
     }
@@ -306,7 +313,7 @@ final class ClusterController implements AutoCloseable {
         }
     }
 
-    /** Ends the streams and stops its threads. */
+    /** Closes the streams and stops the threads. */
     @Override
     public void close() {
         over = true;
@@ -323,8 +330,8 @@ final class ClusterController implements AutoCloseable {
     }
 
     /**
-     * Passes changes of the topology on to clients and to the registry. Called under the topology's lock. The first change
-     * comes after the constructor has finished, because streams are opened later.
+     * Propagates topology changes to clients and the registry. Called under the topology's lock. The first change
+     * arrives after the constructor has finished, because streams are opened later.
      */
     private final class Announcer implements LiveTopology.Listener {
         @Override

@@ -14,13 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts a {@link LeaderTerm} when this master is elected, and closes it when this master stops leading. One thread does this;
- * all threads may read the current term.
+ * Starts a {@link LeaderTerm} when this master is elected, and closes it when leadership is lost. A single worker
+ * thread does this; any thread may read the current term.
  */
 final class LeaderLifecycle implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderLifecycle.class);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
-    /** How long a request waits at most for a term that is starting. */
+    /** Maximum time that a request waits for a term to start. */
     private static final Duration MAX_WAIT_FOR_TERM = Duration.ofSeconds(2);
 
     private final StateLog log;
@@ -29,20 +29,23 @@ final class LeaderLifecycle implements AutoCloseable {
     private final Thread worker = Thread.ofVirtual().name("kelp-master-terms").unstarted(this::work);
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed;
-    /** Guarded by {@link #lock}. */
     @GuardedBy("lock")
     private boolean leadershipChanged = true;
-    /** Guarded by {@link #lock}; true once the worker has checked the leadership at least once. */
+    /** True once the worker has checked the leadership. */
     @GuardedBy("lock")
     private boolean checkedOnce;
-    /** Used by the worker thread only. */
+    /** Confined to the worker thread. */
     private long currentTermNumber;
     private volatile @Nullable LeaderTerm current;
 
     /** Starts a term. */
     @FunctionalInterface
     interface TermStarter {
-        /** @throws IOException if the first entries of the term could not be committed */
+        /**
+         * Starts the term.
+         *
+         * @throws IOException if the term's first entries could not be committed
+         */
         LeaderTerm begin() throws IOException;
     }
 
@@ -58,17 +61,17 @@ final class LeaderLifecycle implements AutoCloseable {
         worker.start();
     }
 
-    /** The current term; null while this master does not lead. */
+    /** Returns the current term, or null if this master is not the leader. */
     @Nullable LeaderTerm current() {
         return current;
     }
 
-    /** True if this master was elected but its term has not started yet. */
+    /** Returns whether this master has been elected but its term has not started yet. */
     boolean isTermStarting() {
         return current == null && log.leadership() instanceof Leadership.Leading;
     }
 
-    /** Returns the current term. If a term is starting, waits for it, up to 2 s. */
+    /** Returns the current term, waiting up to 2 s if one is starting. */
     @Nullable LeaderTerm awaitCurrentTerm() throws InterruptedException {
         if (!isTermStarting()) return current;
         long start = ticker.nanos();
@@ -85,7 +88,9 @@ final class LeaderLifecycle implements AutoCloseable {
         return current;
     }
 
-    /** Waits until the worker has checked the leadership once. A master that leads from its start is ready then. */
+    /**
+     * Blocks until the worker has checked the leadership once. A master that leads from startup is ready at that point.
+     */
     void awaitFirstCheck() throws InterruptedException {
         lock.lock();
         try {
@@ -126,14 +131,14 @@ final class LeaderLifecycle implements AutoCloseable {
     }
 
     /**
-     * Starts or ends the term as the leadership requires.
+     * Starts or ends the term to match the leadership.
      *
-     * @return false if this has to be tried again even though the leadership does not change
+     * @return false if this must be retried even without a leadership change
      */
     private boolean follow(Leadership now) {
         boolean stillLeads = switch (now) {
             case Leadership.Leading(var term) -> term == currentTermNumber;
-            // A single master that cannot write its state any more continues with the ids that it has reserved.
+            // A standalone master that can no longer write its state keeps serving from the ids it has reserved.
             case Leadership.Failed _ -> log.holdsLease();
             case Leadership.Following _ -> false;
         };

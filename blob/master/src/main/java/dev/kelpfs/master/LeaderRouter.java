@@ -18,19 +18,22 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routes every request to the handlers of the leader while this master leads, and to the handlers of a follower otherwise.
- * Requests that a replaced leader must not answer are handled here only while this master holds its lease.
+ * Routes each request to the leader's handlers while this master is the leader, and to the follower's handlers
+ * otherwise. Requests that a deposed leader must not serve are only handled locally while this master holds its lease.
  */
 final class LeaderRouter {
-    /** Calls that need the lease: they give out ids or locks, or decide by state that a newer leader knows better. */
+    /**
+     * Calls that require the lease, because they allocate ids or locks, or depend on state that a newer leader may have
+     * changed.
+     */
     private static final Set<String> NEED_LEASE = Set.of("Assign", "StreamAssign", "VolumeGrow", "CollectionDelete", "LeaseAdminToken");
     private static final Set<String> PATHS_WITH_LEASE = Set.of("/dir/assign", "/vol/grow", "/col/delete", "/submit");
-    /** Calls that every master answers itself, even if another master forwarded them. */
+    /** Calls that every master serves locally, even if another master forwarded them. */
     private static final Set<String> ANSWERED_LOCALLY = Set.of("Ping", "GetMasterConfiguration", "SendHeartbeat", "KeepConnected");
 
     /**
-     * Long-lived streams. If this master is about to lead, opening one waits for the term to start, which saves the client its
-     * retries.
+     * Long-lived streams. If this master is about to become the leader, opening one waits for the term to start, which
+     * saves the client from retrying.
      */
     private static final Set<String> LONG_LIVED_STREAMS = Set.of("SendHeartbeat", "KeepConnected");
 
@@ -45,8 +48,10 @@ final class LeaderRouter {
     private final Executor threads;
 
     /**
-     * @param membership answers {@link #LIST_MEMBERS} at every master, and {@link #CHANGE_MEMBERS} at the leader
-     * @param threads may hold many blocked tasks; owned by the caller
+     * Creates the router.
+     *
+     * @param membership serves {@link #LIST_MEMBERS} on every master, and {@link #CHANGE_MEMBERS} on the leader
+     * @param threads must tolerate many blocked tasks; owned by the caller
      */
     LeaderRouter(
             StateLog log, LeaderLifecycle lifecycle, ServerServiceDefinition followerGrpc, Routes followerHttp,
@@ -64,9 +69,9 @@ final class LeaderRouter {
     }
 
     /**
-     * Answers the request if this master leads, and holds its lease if the path needs it.
+     * Serves the request if this master is the leader and, where the path requires it, holds its lease.
      *
-     * @return false if this master cannot answer as the leader; nothing was done then
+     * @return false if this master cannot respond as the leader, in which case nothing was done
      */
     boolean respondsAsLeader(Exchange exchange) throws Exception {
         LeaderTerm term = lifecycle.current();
@@ -78,8 +83,8 @@ final class LeaderRouter {
     }
 
     private void handle(Exchange exchange) throws Exception {
-        // Without its lease this master treats the request like a follower: it waits until the other masters respond or one of
-        // them leads.
+        // Without its lease, this master acts as a follower: the request waits until the other masters respond or one
+        // of them becomes the leader.
         if (!respondsAsLeader(exchange)) followerHttp.handle(exchange);
     }
 
@@ -127,8 +132,8 @@ final class LeaderRouter {
     }
 
     /**
-     * Refuses a forwarded call. The forwarding master retries at once, so if this master is about to lead, the refusal waits
-     * until the term has started.
+     * Rejects a forwarded call. The forwarding master retries immediately, so if this master is about to become the
+     * leader, the rejection is delayed until the term has started.
      */
     private void refuse(ServerCall<?, ?> call) {
         Status notLeader = NotLeader.status();
@@ -142,7 +147,7 @@ final class LeaderRouter {
         });
     }
 
-    /** Safe cast: all definitions belong to the same service, so a method has the same types in each of them. */
+    /** The cast is safe, because all definitions belong to the same service and therefore share method types. */
     @SuppressWarnings("unchecked")
     private static <Q, A> ServerCallHandler<Q, A> handler(ServerServiceDefinition service, String name) {
         return (ServerCallHandler<Q, A>) service.getMethod(name).getServerCallHandler();

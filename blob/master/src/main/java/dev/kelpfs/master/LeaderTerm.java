@@ -29,8 +29,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The state and the request handlers of a master during one term as the leader. Each term creates new ones, so that nothing
- * from an earlier term, such as a reserved range of keys, is used in a later one.
+ * A master's state and request handlers for one term as leader. Each term gets new instances, so that nothing from an
+ * earlier term, such as a reserved key range, leaks into a later one.
  */
 final class LeaderTerm implements AutoCloseable {
     final ClusterController controller;
@@ -44,11 +44,11 @@ final class LeaderTerm implements AutoCloseable {
     }
 
     /**
-     * What all terms of one process share.
+     * Dependencies shared by all terms in a process.
      *
-     * @param members the masters of the cluster, as far as known
-     * @param waitsFor the problem that a person has to solve; empty if there is none
-     * @param keyRandom generates the cookies of file ids, so it must be hard to guess outside tests
+     * @param members supplies the known masters of the cluster
+     * @param waitsFor supplies the problem that requires operator action, or the empty string if there is none
+     * @param keyRandom generates file id cookies, so it must be unpredictable outside tests
      */
     record Shared(
             MasterConfig config, InstantSource clock, Ticker ticker, StateLog log, Supplier<List<ServerAddress>> members,
@@ -88,7 +88,7 @@ final class LeaderTerm implements AutoCloseable {
         return new LeaderTerm(controller, service.bindService(), routes);
     }
 
-    /** The configuration that servers and clients ask for, without the name of the leader. */
+    /** Returns the configuration served to servers and clients, without the leader's address. */
     static GetMasterConfigurationResponse configuration(MasterConfig config) {
         return GetMasterConfigurationResponse.newBuilder()
                 .setMetricsAddress(config.pushGateway().address())
@@ -101,7 +101,7 @@ final class LeaderTerm implements AutoCloseable {
                 .build();
     }
 
-    /** Ends the streams. */
+    /** Closes the streams. */
     @Override
     public void close() {
         controller.close();

@@ -4,14 +4,14 @@ import dev.kelpfs.master.repair.EncodingSettings;
 import dev.kelpfs.master.repair.RepairSettings;
 
 /**
- * Settings of the maintenance that a master does by itself. The process of the master runs the scripts.
+ * Settings for a master's automatic maintenance. The scripts run in the master's process.
  *
- * @param garbageThreshold share of deleted bytes from which a volume is vacuumed, 0 to 1
+ * @param garbageThreshold the fraction of deleted bytes, from 0 to 1, at which a volume is vacuumed
  * @param parallelVacuumsPerServer at least 1
- * @param scripts shell commands to run from time to time; empty for none
- * @param sleepMinutes pause between two runs of the scripts
- * @param repair when missing copies and shards of volumes are restored
- * @param encoding which volumes are erasure-coded
+ * @param scripts shell commands to run periodically, or empty for none
+ * @param sleepMinutes the interval between script runs
+ * @param repair controls when missing replicas and shards are restored
+ * @param encoding selects the volumes to erasure-code
  */
 public record Maintenance(
         double garbageThreshold, int parallelVacuumsPerServer, String scripts, int sleepMinutes, RepairSettings repair,

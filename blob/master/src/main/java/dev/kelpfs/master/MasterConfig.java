@@ -8,14 +8,14 @@ import dev.kelpfs.serving.ServerSettings;
 import java.nio.file.Path;
 
 /**
- * All settings of a master. Immutable. The constructor checks them, so that a master never starts with settings that cannot
- * work. Source: docs/protocol/command-line.md, weed master.
+ * A master's settings, validated by the constructor so that a master never starts with an unusable configuration.
+ * Immutable. Source: docs/protocol/command-line.md, weed master.
  *
- * @param servesHttp false leaves only status and health on the HTTP port
- * @param directory where state is kept, in {@code m<port>/kelp} below it
- * @param sequencer where file keys come from
- * @param volumeSizeLimitMib a volume that reaches this size takes no more writes, 1 to 30720
- * @param preallocateVolumes ask servers to reserve the whole size limit on disk for every new volume
+ * @param servesHttp if false, the HTTP port serves only status and health
+ * @param directory the base directory; state is kept in {@code m<port>/kelp} below it
+ * @param sequencer the source of file keys
+ * @param volumeSizeLimitMib the size at which a volume stops accepting writes, from 1 to 30720
+ * @param preallocateVolumes whether servers preallocate the full size limit on disk for each new volume
  */
 public record MasterConfig(
         ServerSettings server,
@@ -30,8 +30,8 @@ public record MasterConfig(
         Maintenance maintenance,
         PushGateway pushGateway) {
     /**
-     * Size limit of the largest volume. An index row has 4 bytes for an offset in units of 8 bytes; the limit leaves room for
-     * writes that are still under way.
+     * Upper bound for the volume size limit. Index entries store 4-byte offsets in 8-byte units, and this bound leaves
+     * headroom for in-flight writes.
      */
     public static final int MAX_VOLUME_SIZE_LIMIT_MIB = 30_720;
 
@@ -44,7 +44,7 @@ public record MasterConfig(
         }
     }
 
-    /** The defaults of {@code weed master}. */
+    /** Returns the defaults of {@code weed master}. */
     public static MasterConfig defaults(String ip, Path directory) {
         return new MasterConfig(
                 new ServerSettings(ip, Listeners.on(ip, DEFAULT_PORT)), true, directory, PeerSettings.NONE, Sequencer.COUNTER,
@@ -99,7 +99,7 @@ public record MasterConfig(
                 defaultReplication, growth, maintenance, value);
     }
 
-    /** The size at which a volume takes no more writes. */
+    /** Returns the size at which a volume stops accepting writes. */
     public long volumeSizeLimitBytes() {
         return (long) volumeSizeLimitMib << 20;
     }

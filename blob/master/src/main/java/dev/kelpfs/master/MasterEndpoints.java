@@ -46,8 +46,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The parts of a master that stay the same from term to term: tracking the leader, the handlers of a follower, and the routing
- * between leader and follower.
+ * The components of a master that outlive terms: leader tracking, the follower's handlers, and routing between leader
+ * and follower.
  */
 final class MasterEndpoints {
     private final Ticker ticker;
@@ -64,7 +64,11 @@ final class MasterEndpoints {
     private final LeaderRouter router;
     private volatile ServerAddress address;
 
-    /** @param address own address, as far as known before the ports are open */
+    /**
+     * Creates the endpoints.
+     *
+     * @param address this master's address, as far as it is known before the ports are bound
+     */
     MasterEndpoints(LeaderTerm.Shared shared, MasterQuorum masters, ServerAddress address) {
         this.ticker = shared.ticker();
         this.log = masters.log();
@@ -134,15 +138,15 @@ final class MasterEndpoints {
         }
     }
 
-    /** Reads something from the current term; an empty list while this master does not lead. */
+    /** Reads from the current term, or returns an empty list if this master is not the leader. */
     private <T> List<T> readFromTerm(Function<ClusterController, List<T>> reader) {
         LeaderTerm term = lifecycle.current();
         return term == null ? List.of() : reader.apply(term.controller);
     }
 
-    /** Starts to follow the leadership. If this master leads from its start, waits until its term has started. */
+    /** Starts tracking leadership. If this master leads from startup, blocks until its term has started. */
     void start() throws InterruptedIOException {
-        // The loss of a leader is no news for volume servers, and telling thousands of them would delay the election.
+        // Volume servers already notice a lost leader, and notifying thousands of them would delay the election.
         leaderTracker.onChange(() -> {
             if (leaderTracker.current().isPresent()) leaderStreams.changed();
         });
@@ -159,8 +163,8 @@ final class MasterEndpoints {
     }
 
     /**
-     * Sends the leader a test request once the start is over. This initializes the HTTP client, so that the first real request
-     * that is forwarded after a failover is fast. Waits.
+     * Sends the leader a test request after startup. This initializes the HTTP client, so that the first request
+     * forwarded after a failover is fast. Blocks.
      */
     void warmUpForwarding() {
         try {
@@ -171,7 +175,7 @@ final class MasterEndpoints {
         }
     }
 
-    /** Called when the real ports are known. */
+    /** Updates the address once the bound ports are known. */
     void setListenAddress(ServerAddress bound) {
         address = bound;
         leadership.setListenAddress(bound);
@@ -193,14 +197,14 @@ final class MasterEndpoints {
         return view.build();
     }
 
-    /** Handles a client's report that it could not write to a volume server. */
+    /** Handles a client's report of a failed write to a volume server. */
     private void failedWrite(FailedWrite report) {
         LeaderTerm term = lifecycle.current();
         if (term != null) term.controller.failedWrites.report(report.getServer());
         else if (!report.getForwarded()) failedWriteForwarder.forward(report);
     }
 
-    /** Passes what administrators want on to the parts of the current term. */
+    /** Delegates administrative requests to the current term's components. */
     private final class LeadersAdministration implements MastersService.Administration {
         private ClusterController leading() throws IOException {
             LeaderTerm term = lifecycle.current();

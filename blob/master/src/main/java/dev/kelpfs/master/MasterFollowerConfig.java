@@ -5,9 +5,9 @@ import dev.kelpfs.serving.ServerSettings;
 import java.util.List;
 
 /**
- * All settings of {@code master.follower}. Source: docs/protocol/command-line.md, weed master.follower.
+ * The settings of {@code master.follower}. Source: docs/protocol/command-line.md, weed master.follower.
  *
- * @param masters the masters to follow; one is enough, all are better
+ * @param masters the masters to follow; one is sufficient, but listing all is recommended
  */
 public record MasterFollowerConfig(ServerSettings server, List<ServerAddress> masters) {
     public MasterFollowerConfig {

@@ -10,14 +10,14 @@ import dev.kelpfs.serving.ServerEnvironment;
 import java.io.IOException;
 
 /**
- * {@code master.follower}: answers lookups with the locations that it receives from the leader. It keeps no state on disk and
- * does not vote.
+ * The {@code master.follower} server, which serves lookups from the locations streamed by the leader. It keeps no state
+ * on disk and does not vote.
  */
 public final class MasterFollowerServer {
     private MasterFollowerServer() {}
 
     /**
-     * Opens the ports and follows the masters as soon as one of them leads.
+     * Opens the ports and follows the masters as soon as there is a leader.
      *
      * @throws IOException if a port cannot be bound; the message names it
      */

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The keys of {@code master.toml}, and those keys of {@code security.toml} that a master reads. Source:
+ * The keys of {@code master.toml}, and the {@code security.toml} keys that a master reads. Source:
  * docs/protocol/configuration.md, Keys.
  */
 public final class MasterKeys {
@@ -27,12 +27,12 @@ public final class MasterKeys {
 
     private MasterKeys() {}
 
-    /** The state directory, as written in the configuration; empty if it is not set. */
+    /** Returns the state directory as written in the configuration, or empty if unset. */
     public static Optional<String> directory(Configuration configuration) {
         return configuration.text("master.mdir").filter(text -> !text.isEmpty());
     }
 
-    /** Returns the settings with the configured values for growth, maintenance and file keys. */
+    /** Applies the configured growth, maintenance and file key settings. */
     public static MasterConfig apply(Configuration configuration, MasterConfig config) throws ConfigurationException {
         Maintenance maintenance = config.maintenance();
         return config

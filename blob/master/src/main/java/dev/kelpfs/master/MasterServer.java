@@ -25,18 +25,18 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts masters. All parts of a master are created and connected here. */
+/** Starts a master, creating and wiring all of its components. */
 public final class MasterServer {
     private static final Logger LOG = LoggerFactory.getLogger(MasterServer.class);
 
-    /** Responses of masters below this path carry no request id. Source: docs/protocol/master.md, HTTP rules. */
+    /** Path prefix whose responses carry no request id. Source: docs/protocol/master.md, HTTP conventions. */
     static final String CLUSTER_PATHS = "/cluster/";
 
     private MasterServer() {}
 
     /**
-     * Opens the state and the ports. A single master leads at once. One of several masters looks for the others, and leads if
-     * they elect it. A master that stops transfers leadership to another one first, if there is one.
+     * Opens the state and the ports. A standalone master leads immediately; otherwise it discovers its peers and leads
+     * if elected. On shutdown, a master first transfers leadership to another one, if there is one.
      *
      * @throws IOException if the state cannot be read or is in use, or a port cannot be bound; the message names it
      */
@@ -75,7 +75,8 @@ public final class MasterServer {
         server.http(endpoints.http(), options -> options.withObserver(new RequestIdHeader(server.requestIds(), CLUSTER_PATHS)));
         endpoints.setListenAddress(server.listen());
         masters.start();
-        // Order of a stop: transfer leadership, then end the streams, so that closing the ports does not have to wait for them.
+        // Shutdown order: transfer leadership, then close the streams, so that closing the ports does not have to wait
+        // for them.
         server.addPart(endpoints.leaderStreams());
         server.addPart(endpoints.terms());
         server.addPart(masters::transferLeadership);

@@ -1,9 +1,9 @@
 package dev.kelpfs.master;
 
 /**
- * The Prometheus push gateway that servers send their metrics to. The master reports it to all that ask for its configuration.
+ * The Prometheus push gateway that servers send their metrics to. The master includes it in its configuration response.
  *
- * @param address {@code host:port}; empty to push nothing
+ * @param address {@code host:port}, or empty to disable pushing
  */
 public record PushGateway(String address, int intervalSeconds) {
     public static final PushGateway NONE = new PushGateway("", 15);

@@ -7,17 +7,17 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * How file keys are generated. Source: docs/protocol/master.md, File keys.
+ * Selects how file keys are generated. Source: docs/protocol/master.md, File keys.
  *
- * @param type {@code raft}, {@code memory} or the empty text for a counter; {@code snowflake} for keys that contain their time.
- * Both kinds are reserved in the replicated state, so a cluster may change from one to the other
- * @param snowflakeNode 1 to {@value SnowflakeKeys#LARGEST_NODE}; 0 derives it from the master's name
+ * @param type {@code raft}, {@code memory} or the empty string for a counter; {@code snowflake} for time-based keys.
+ *     Both kinds are reserved in the replicated state, so a cluster can switch between them
+ * @param snowflakeNode 1 to {@value SnowflakeKeys#MAX_NODE}, or 0 to derive it from the master's name
  */
 public record Sequencer(String type, int snowflakeNode) {
     private static final String SNOWFLAKE = "snowflake";
     private static final List<String> TYPES = List.of("", "raft", "memory", SNOWFLAKE);
 
-    /** The default, a counter. Declared after the list of types because its constructor checks the type against that list. */
+    /** The default, a counter. Declared after the list of types, which its constructor checks against. */
     public static final Sequencer COUNTER = new Sequencer("raft", 0);
 
     public Sequencer {

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The gRPC operations of administrators, the shell and volume servers. */
+/** Tests the gRPC operations used by administrators, the shell and volume servers. */
 class AdministrationTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -76,8 +76,8 @@ class AdministrationTest {
         server.creationPermits.release();
         assign("pictures", "000");
         Thread deletion = Thread.ofVirtual().start(this::deleteCollection);
-        // The deletion waits for the volumes that are still being created. If this time is too short, the test may pass
-        // wrongly, but never fail wrongly.
+        // The deletion waits for volumes that are still being created. If this timeout is too short, the test may miss
+        // a bug, but it never fails spuriously.
         deletion.join(Duration.ofMillis(500));
         server.creationPermits.release(20);
         deletion.join();
@@ -138,7 +138,7 @@ class AdministrationTest {
         assertThat(a.calls).containsExactly("compact 1", "commit 1");
         assertThat(b.calls).isEmpty();
         assertThat(sizeOf(1, "a")).isEqualTo(500);
-        // A volume that is requested by its id is vacuumed although it is read-only.
+        // A volume requested by id is vacuumed even if it is read-only.
         vacuum(0.3f, 4);
         assertThat(a.calls).containsExactly("compact 1", "commit 1", "compact 4", "commit 4");
         assertFails(Status.Code.UNKNOWN, "1 of 2 replicas present", () -> vacuum(0.3f, 5));
@@ -235,7 +235,7 @@ class AdministrationTest {
         assertThat(shards.getShardIdLocations(10).getLocations(0).getUrl()).isEqualTo(server.url());
         assertThat(shards.getShardIdLocations(2).getLocationsCount()).isZero();
         LookupEcVolumeRequest unknown = LookupEcVolumeRequest.newBuilder().setVolumeId(8).build();
-        // This new cluster sees volumes that it did not create, so other servers may report more of them.
+        // This new cluster has seen volumes that it did not create, so other servers may still report more.
         assertFails(Status.Code.UNKNOWN, "volume id 8 is not known yet", () -> harness.grpc().lookupEcVolume(unknown));
         harness.skip(Duration.ofSeconds(20));
         assertFails(Status.Code.UNKNOWN, "ec volume 8 not found", () -> harness.grpc().lookupEcVolume(unknown));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Periodic vacuuming. The test controls when the pauses between two runs end. */
+/** Tests periodic vacuuming. The test controls when the sleep between two runs ends. */
 class AutoVacuumTest {
     private static final long SIZE_LIMIT = 1L << 30;
     private static final double THRESHOLD = 0.3;
@@ -62,7 +62,7 @@ class AutoVacuumTest {
         threads.shutdownNow();
     }
 
-    /** Reports that this many of 1000 bytes of a volume are deleted. */
+    /** Reports a 1000-byte volume with the given number of deleted bytes. */
     private void hasGarbage(int volume, int bytes) {
         server.addVolume(VolumeInformationMessage.newBuilder()
                 .setId(volume).setVersion(3).setSize(1000).setDeletedByteCount(bytes).setDeleteCount(1));
@@ -101,7 +101,7 @@ class AutoVacuumTest {
         assertThat(server.calls).containsExactly("compact 1", "commit 1");
     }
 
-    /** A clock that stands still until the test ends a pause. */
+    /** A fake ticker that advances only when the test ends a sleep. */
     private static final class Pauses implements Ticker {
         private final BlockingQueue<Duration> begun = new LinkedBlockingQueue<>();
         private final Semaphore over = new Semaphore(0);
@@ -122,7 +122,7 @@ class AutoVacuumTest {
             assertThat(begun.poll(60, TimeUnit.SECONDS)).isEqualTo(PAUSE);
         }
 
-        /** Ends a pause and waits until the next one starts, so the work between the two is done. */
+        /** Ends the current sleep and waits for the next one, so that the run in between has finished. */
         void endPause() throws InterruptedException {
             nanos += PAUSE.toNanos();
             over.release();

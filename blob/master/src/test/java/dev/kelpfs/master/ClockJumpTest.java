@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The wall clocks of masters jump by years, in different directions. Giving a process a wrong clock needs special rights, so
- * the masters run in this JVM and get their clocks when they are created.
+ * Tests masters whose wall clocks jump by years in different directions. Skewing a process's clock requires special
+ * privileges, so the masters run in this JVM with injected clocks.
  */
 @ExtendWith(TestDirectories.class)
 class ClockJumpTest {
@@ -44,7 +44,7 @@ class ClockJumpTest {
                 LeaseAdminTokenResponse lease = lease(masters, leader, "holder", LeaseAdminTokenResponse.getDefaultInstance());
                 masters.setClockWrong(leader, jump);
                 masters.setClockWrong((leader + 1) % 3, jump.negated());
-                // The lock is neither released nor stuck; its holder keeps it.
+                // The lock neither expires nor gets stuck; the holder keeps it.
                 assertThatThrownBy(() -> lease(masters, masters.leader(), "other", LeaseAdminTokenResponse.getDefaultInstance()))
                         .isInstanceOf(StatusRuntimeException.class).hasMessageContaining("holder");
                 LeaseAdminTokenResponse kept = lease(masters, leader, "holder", lease);

@@ -25,8 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A single master is restarted as the first of several and crashes before each of its disk operations. Afterwards it is either
- * still single or the first of several, and has all its state. Operations of the Raft library are not counted.
+ * Restarts a standalone master as the first member of a cluster, crashing it before each disk operation in turn.
+ * Afterwards it must be either still standalone or fully migrated, with all its state. Disk operations of the Raft
+ * library are not counted.
  */
 @ExtendWith(TestDirectories.class)
 class ConversionCrashTest {
@@ -51,7 +52,7 @@ class ConversionCrashTest {
                 boolean several = StoredIdentity.isClusterMember(RealDisk.create(), state);
                 if (several) firsts++;
                 else singles++;
-                // With the addresses of the others it continues the migration; without them it stays what it is.
+                // With the peer addresses it resumes the migration; without them it stays as it is.
                 boolean named = step % 2 == 0;
                 masters.start(0, step, named ? new int[] {0, 1, 2} : new int[0]);
                 assertThat(masters.leader()).as("step %s", step).isZero();
@@ -107,9 +108,9 @@ class ConversionCrashTest {
     }
 
     /**
-     * Runs the master until it crashes before that operation.
+     * Runs the master until it crashes before the given operation.
      *
-     * @return false if that operation was not reached
+     * @return false if that operation was never reached
      */
     private static boolean diesBefore(int step, ThreeMasters masters) {
         MortalDisk disk = new MortalDisk(RealDisk.create(), step);
@@ -122,7 +123,7 @@ class ConversionCrashTest {
         return disk.isDead();
     }
 
-    /** The key of a new file id. */
+    /** Assigns a new file id and returns its key. */
     private static long key(ThreeMasters masters) throws Exception {
         try (FakeVolumeServer server = new FakeVolumeServer(masters.rpc, "v1", "dc1", "r1", 20)) {
             masters.connectToLeader(server);

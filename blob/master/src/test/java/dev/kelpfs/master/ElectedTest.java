@@ -41,7 +41,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** A master that was elected, but whose term has not started because its first command is not committed yet. */
+/**
+ * Tests a master that has been elected but whose term has not started, because its first command is not yet committed.
+ */
 class ElectedTest {
     private static final long LIMIT_SECONDS = 60;
 
@@ -83,7 +85,7 @@ class ElectedTest {
         }
     }
 
-    /** A log that commits nothing before the test says so. */
+    /** A log that commits nothing until the test allows it. */
     private record SlowLog(LocalLog whole, CompletableFuture<Void> proposed, CompletableFuture<Void> commits) implements StateLog {
         SlowLog(LocalLog whole) {
             this(whole, new CompletableFuture<>(), new CompletableFuture<>());

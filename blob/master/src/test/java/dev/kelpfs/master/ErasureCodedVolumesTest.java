@@ -18,12 +18,14 @@ import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The masters replicate the locations of erasure coded shards like those of normal volumes. */
+/** Verifies that masters replicate EC shard locations like those of regular volumes. */
 @ExtendWith(TestDirectories.class)
 class ErasureCodedVolumesTest {
     private static final String LOOKUP = "/dir/lookup?volumeId=7";
 
-    /** The volume servers never connect to a second leader, so all its responses come from the replicated registry. */
+    /**
+     * The volume servers never connect to the second leader, so all of its responses come from the replicated registry.
+     */
     @Test
     void everyMasterLocatesShardsWithoutALeader(TestDirectory directory) throws Exception {
         try (ThreeMasters masters = new ThreeMasters(directory);
@@ -49,7 +51,7 @@ class ErasureCodedVolumesTest {
             assertThat(shards.getShardIdLocations(14).getLocationsCount()).isZero();
 
             masters.stop(second);
-            // There is no leader any more.
+            // No leader remains.
             awaitAll(masters, 3 - first - second, low, high);
         }
     }
@@ -76,7 +78,7 @@ class ErasureCodedVolumesTest {
         HttpResponse<String> get(String target) throws IOException, InterruptedException;
     }
 
-    /** Waits until the volume is in the registry. The shards of the same heartbeat are there then, too. */
+    /** Waits until the volume is in the registry, which implies that the shards from the same heartbeat are too. */
     private static void awaitAgreement(String collection, HttpGetter master) throws InterruptedException {
         Await.until("the registry has the volume of collection " + collection + " and its shards", ThreeMasters.LIMIT,
                 () -> master.get("/dir/assign?collection=" + collection).statusCode() == 200);
@@ -116,7 +118,7 @@ class ErasureCodedVolumesTest {
             assertThatThrownBy(() -> forget(harness, url, false))
                     .hasMessageContaining("has volumes 5, 7 (shards 0 3), 8 (shards 0) from");
 
-            // The volumes were created again on another server.
+            // The volumes are recreated on another server.
             other.addVolume(volume(5, "gone"));
             other.addShards(7, "old", 0b1111);
             other.addShards(8, "older", 0b1);

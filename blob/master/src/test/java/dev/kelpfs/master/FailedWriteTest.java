@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** How the master treats a server to which a client could not write. */
+/** Tests how the master handles a server that a client failed to write to. */
 @ExtendWith(TestDirectories.class)
 class FailedWriteTest {
     @Test

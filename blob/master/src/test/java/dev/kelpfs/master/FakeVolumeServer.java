@@ -51,7 +51,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A volume server as a master sees it: it sends heartbeats and creates and deletes volumes on request. It stores no files. */
+/**
+ * A volume server as seen by a master: it sends heartbeats, and creates and deletes volumes on request. It stores no
+ * files.
+ */
 final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase implements AutoCloseable {
     static final long PING_TIME = 4711;
     private static final long BEAT_MILLIS = 3_000;
@@ -70,15 +73,15 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
     final Queue<String> calls = new ConcurrentLinkedQueue<>();
     final AtomicInteger pings = new AtomicInteger();
     final AtomicInteger mostCompacting = new AtomicInteger();
-    /** Permits for creating volumes; requests without a permit wait. */
+    /** Permits for creating volumes; requests block until one is available. */
     final Semaphore creationPermits = new Semaphore(Integer.MAX_VALUE);
     final AtomicInteger pendingCreations = new AtomicInteger();
-    /** Sends a single heartbeat, like a process that hangs before the second one. To be set before it connects. */
+    /** If true, sends only one heartbeat, like a process that then hangs. Set before connecting. */
     volatile boolean sendsOneHeartbeat;
     volatile boolean refusesVolumes;
     volatile boolean refusesDeletions;
     volatile boolean refusesVacuum;
-    /** Does not answer pings, like a process that hangs. */
+    /** If true, pings get no response, as with a hung process. */
     volatile boolean ignoresPings;
     private final AtomicInteger compacting = new AtomicInteger();
     private volatile int httpPort;
@@ -86,7 +89,7 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
     private volatile String publicUrl = "";
     private volatile String directory = "";
     private final AtomicInteger streams = new AtomicInteger();
-    /** Grows with each connection that got no answer, because a busy machine may need longer. */
+    /** Increases after each connection attempt that times out, because a busy machine may need longer. */
     private long answerSeconds = 2;
     private volatile @Nullable StreamObserver<Heartbeat> stream;
 
@@ -94,7 +97,11 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
         this(runtime, ClientTls.NONE, id, dataCenter, rack, slots);
     }
 
-    /** @param access how it reaches the masters */
+    /**
+     * Creates a server.
+     *
+     * @param access the TLS settings for connecting to masters
+     */
     FakeVolumeServer(RpcRuntime runtime, ClientTls access, String id, String dataCenter, String rack, int slots) throws IOException {
         this.id = id;
         this.dataCenter = dataCenter;
@@ -111,20 +118,20 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
         volumes.put(volume.getId(), volume.build());
     }
 
-    /** Adds shards of an erasure coded volume before the server connects, one for each bit. */
+    /** Adds EC shards, one per set bit, before the server connects. */
     void addShards(int volumeId, String collection, int bits) {
         shards.put(volumeId, VolumeEcShardInformationMessage.newBuilder()
                 .setId(volumeId).setCollection(collection).setEcIndexBits(bits).build());
     }
 
-    /** Adds a volume that is in the server's directory but not served. Only volume servers of Kelp report this. */
+    /** Adds a volume that is in the server's directory but not served. Only Kelp volume servers report these. */
     void addUnserved(int volumeId) {
         unserved.add(volumeId);
     }
 
     /** Opens a heartbeat stream and sends the full lists. */
     void connect(ServerAddress master) {
-        // Responses on an older stream are ignored.
+        // Ignore responses from older streams.
         int number = streams.incrementAndGet();
         SeaweedGrpc.SeaweedStub stub = SeaweedGrpc.newStub(channels.to(master));
         if (!unserved.isEmpty()) stub = stub.withInterceptors(KelpPeerHeader.announced());
@@ -151,7 +158,7 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
         if (!sendsOneHeartbeat) Thread.ofVirtual().name(id + " beats").start(() -> beat(opened));
     }
 
-    /** Sends empty heartbeats as long as this stream is the current one. */
+    /** Sends empty heartbeats for as long as the given stream is the current one. */
     private void beat(StreamObserver<Heartbeat> current) {
         try {
             while (stream == current) {
@@ -161,19 +168,19 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
                 }
             }
         } catch (InterruptedException | IllegalStateException over) {
-            // The master has ended the stream.
+            // The master closed the stream.
         }
     }
 
-    /** Connects until the master accepts it. Like a real server, it retries after a refusal. */
+    /** Connects until the master accepts this server. Like a real server, it retries after a rejection. */
     void join(ServerAddress master) throws InterruptedException {
         Await.until(id + " is accepted by " + master, Await.LONGEST, () -> tryConnect(master));
     }
 
     /**
-     * Connects and waits a short time for the response.
+     * Connects and waits briefly for the response.
      *
-     * @return true if the master leads and accepted the server
+     * @return true if the master is the leader and accepted this server
      */
     boolean tryConnect(ServerAddress master) throws InterruptedException {
         answers.clear();
@@ -183,7 +190,7 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
         return answer != null && answer.getVolumeSizeLimit() > 0;
     }
 
-    /** The next response of the master. */
+    /** Waits for the master's next response. */
     HeartbeatResponse awaitResponse() throws InterruptedException {
         return Await.value("a response for " + id, Await.LONGEST, () -> Optional.ofNullable(answers.poll(1, TimeUnit.SECONDS)));
     }
@@ -214,27 +221,27 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
         return "127.0.0.1:" + httpPort();
     }
 
-    /** Gives it the data directory of another server, as if it were the same one under another address. */
+    /** Reports another server's data directory, as if that server had moved to a new address. */
     void takeDirectoryOf(String otherId) {
         directory = otherId;
     }
 
-    /** Sets the public URL, which clients see. */
+    /** Sets the public URL advertised to clients. */
     void setPublicUrl(String name) {
         publicUrl = name;
     }
 
-    /** Reports a gRPC port at which it does not answer. */
+    /** Advertises a gRPC port that this server does not listen on. */
     void reportGrpcPort(int port) {
         grpcPort = port;
     }
 
-    /** Sets a real HTTP port, for tests that send files. Without it, nobody listens there. */
+    /** Sets a real HTTP port, for tests that upload files. By default there is no HTTP listener. */
     void setHttpPort(int port) {
         httpPort = port;
     }
 
-    /** The HTTP port; a fixed number if nobody listens. */
+    /** Returns the HTTP port, or a fixed placeholder if there is no listener. */
     private int httpPort() {
         return httpPort == 0 ? server.port() : httpPort;
     }

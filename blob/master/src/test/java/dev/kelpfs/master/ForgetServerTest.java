@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
-/** Removing a volume server that is gone for good, and trying to remove one that is not. */
+/** Tests removing a permanently lost volume server, and attempts to remove a live one. */
 class ForgetServerTest {
     @Test
     void onlyADisconnectedServerIsRemovedAndItMayReconnect() throws Exception {
@@ -32,7 +32,7 @@ class ForgetServerTest {
             Await.until("the server is marked down", Await.LONGEST, () -> down(harness) == 1);
             assertRefused(harness, server.url(), false, "is still responding");
             assertThat(down(harness)).isEqualTo(1);
-            // Volumes that were being created when it left may be unknown to the master.
+            // The master may not know about volumes that were being created when the server disconnected.
             assertThat(forget(harness, server.url(), true)).isBetween(1, server.volumes.size());
             assertThat(down(harness)).isZero();
             harness.restart();
@@ -59,7 +59,10 @@ class ForgetServerTest {
         }
     }
 
-    /** As containers do. Its old address would count as a lost server, and enough of these stop all repairs. */
+    /**
+     * This is common with containers. Otherwise the old address would count as a lost server, and too many of those
+     * stop all repairs.
+     */
     @Test
     void aServerThatComesBackUnderAnotherAddressIsTheSame() throws Exception {
         try (MasterHarness harness = new MasterHarness()) {
@@ -81,7 +84,9 @@ class ForgetServerTest {
         }
     }
 
-    /** Also covers volumes that the server did not serve, and masters that restarted before the server was known to be down. */
+    /**
+     * Also covers volumes that the server did not serve, and masters that restarted before the server was marked down.
+     */
     @Test
     void removingAServerWithTheOnlyCopiesNeedsForce() throws Exception {
         try (MasterHarness harness = new MasterHarness()) {
@@ -105,7 +110,7 @@ class ForgetServerTest {
         }
     }
 
-    /** Data of its files would otherwise look as if nobody had it. */
+    /** Otherwise the data of its files would look orphaned. */
     @Test
     void aFilerIsRememberedWhileItIsAway() throws Exception {
         try (MasterHarness harness = new MasterHarness()) {
@@ -126,7 +131,7 @@ class ForgetServerTest {
             assertThat(refused.statusCode()).isEqualTo(409);
             assertThat(refused.body()).contains("10.0.0.1:8888 in group main", "10.0.0.3:8888,", "cluster.forget -filer=");
 
-            // It is known by its store, under whatever address and group it comes.
+            // A filer is identified by its store, regardless of its address and group.
             connect(harness, KelpPeerHeader.announced(0xcafe), "moved", "10.0.0.9:8888");
             Await.until("the filer is back online", Await.LONGEST, () -> filers(harness, true).equals(List.of("10.0.0.9:8888")));
             assertThatThrownBy(() -> forgetFiler(harness, "10.0.0.9:8888")).hasMessageContaining("is connected; stop it first");

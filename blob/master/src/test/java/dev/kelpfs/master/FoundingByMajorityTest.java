@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Two of three masters found the cluster with {@code -raftBootstrap}; the third one joins later. */
+/** Tests two of three masters creating the cluster with {@code -raftBootstrap}, and the third joining later. */
 @ExtendWith(TestDirectories.class)
 class FoundingByMajorityTest {
     @Test
@@ -47,7 +47,7 @@ class FoundingByMajorityTest {
             masters.start(2, 0);
             Await.until("the third master is a member", ThreeMasters.LIMIT, () -> members(masters, masters.leader()) == 3);
 
-            // The master still has the option.
+            // Restart with the option still set.
             masters.stop(1);
             masters.leader();
             masters.start(1, 0);
@@ -68,7 +68,7 @@ class FoundingByMajorityTest {
             masters.setBootstrap(1, true);
             masters.start(1, 0);
             awaitStatus(masters, 1, "with -raftBootstrap, a new cluster is created once a majority of -peers (2 of 3) responds");
-            // A founder that received an endorsement and never responds again.
+            // Simulate a founder that receives an endorsement and never responds again.
             Introduction founder = introduction(masters, 0, new UUID(1, 1));
             assertThat(ask(masters, 1, founder).getEndorsement()).isEqualTo(founder.getEndorsement());
             Introduction rival = introduction(masters, 2, new UUID(2, 2));
@@ -88,7 +88,7 @@ class FoundingByMajorityTest {
             assertThat(ask(masters, 1, rival).getEndorsement()).isEqualTo(founder.getEndorsement());
             assertThat(Files.readAllBytes(endorsement)).isEqualTo(promised);
 
-            // An administrator declares the founder lost.
+            // The operator declares the founder lost.
             masters.stop(1);
             Files.delete(endorsement);
             masters.start(1, 0);
@@ -96,7 +96,7 @@ class FoundingByMajorityTest {
         }
     }
 
-    /** Two masters lost their directories, while the third one, which still has the cluster, is down. */
+    /** Two masters have lost their directories while the third, which still has the cluster state, is down. */
     @Test
     void aMajorityFoundsNothingIfAVolumeServerBelongsToACluster(TestDirectory directory) throws Exception {
         try (ThreeMasters masters = new ThreeMasters(directory)) {
@@ -108,7 +108,7 @@ class FoundingByMajorityTest {
             awaitStatus(masters, 1, "A majority is up, 2 of 3");
             awaitStatus(masters, 1, "a volume server belongs to cluster the-old-one");
             assertThat(masters.stateOf(1, 0).resolve("endorsement")).doesNotExist();
-            // When all masters respond, none of them has a cluster.
+            // Once all masters respond, it is certain that none of them has a cluster.
             masters.start(2, 0);
             assertThat(members(masters, masters.leader())).isEqualTo(3);
         }
@@ -130,7 +130,7 @@ class FoundingByMajorityTest {
         await(masters, index, "/cluster/status", texts);
     }
 
-    /** All texts in one answer: for a moment, a slow master counts as missing. */
+    /** Waits until a single response contains all texts, because a slow master may briefly be listed as missing. */
     private static void await(ThreeMasters masters, int index, String target, String... texts) throws InterruptedException {
         Await.until("master " + index + " reports: " + String.join(", ", texts), ThreeMasters.LIMIT, () -> {
             String answer = masters.get(index, target).body();

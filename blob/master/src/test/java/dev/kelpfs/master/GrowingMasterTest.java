@@ -21,7 +21,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A single master becomes one of three, and later a single one again. It keeps its state each time. */
+/** Verifies that a standalone master keeps its state when it grows to three masters and shrinks back to one. */
 @ExtendWith(TestDirectories.class)
 class GrowingMasterTest {
     private final Set<String> ids = new HashSet<>();
@@ -35,7 +35,7 @@ class GrowingMasterTest {
             assertThatThrownBy(() -> masters.grpc(0).raftAddServer(add(masters, 1))).isInstanceOf(StatusRuntimeException.class)
                     .hasMessageContaining("no master responded at").hasMessageContaining("-peers=" + masters.address(0).http());
             assertThatThrownBy(() -> masters.grpc(0).raftAddServer(add(masters, 0))).hasMessageContaining("is this master's own address");
-            // The second address, if given, is that of gRPC.
+            // The optional second address is the gRPC address.
             RaftAddServerRequest twoAddresses = add(masters, 1).toBuilder().setAddress(masters.address(2).grpc()).build();
             assertThatThrownBy(() -> masters.grpc(0).raftAddServer(twoAddresses))
                     .hasMessageContaining("no master responded at " + masters.address(2).grpc());
@@ -56,7 +56,7 @@ class GrowingMasterTest {
         }
     }
 
-    /** As when a Kubernetes set grows from one to three. */
+    /** Mirrors scaling a Kubernetes StatefulSet from one replica to three. */
     @Test
     void twoThatAreToldOfAllThreeJoinByThemselves(TestDirectory directory) throws Exception {
         try (ThreeMasters masters = new ThreeMasters(directory)) {
@@ -80,7 +80,7 @@ class GrowingMasterTest {
             masters.stop(0);
             Path state = masters.stateOf(0, 0);
             byte[] log = Files.readAllBytes(state.resolve("log"));
-            // Files that a crash in an earlier attempt left.
+            // Leftovers from a crash during an earlier attempt.
             Files.createDirectories(state.resolve("raft/rest"));
             Files.writeString(state.resolve("raft/rest/raft-meta"), "torn");
             for (int i = 2; i >= 0; i--) masters.start(i, 0);
@@ -89,7 +89,7 @@ class GrowingMasterTest {
             masters.connectToLeader(server);
             assigns(masters, leader);
 
-            // A crash just before the last step leaves the old log, which is ignored.
+            // A crash just before the last step leaves the old log behind, which must be ignored.
             masters.stop(0);
             Files.write(state.resolve("log"), log);
             masters.start(0, 0);

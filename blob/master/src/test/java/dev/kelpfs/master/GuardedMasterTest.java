@@ -21,7 +21,7 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The white list of a master, and the tokens that it signs. */
+/** Tests a master's white list and the tokens that it signs. */
 class GuardedMasterTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -50,7 +50,10 @@ class GuardedMasterTest {
         }
     }
 
-    /** Masters change things on GET too, which any page can have a visitor's browser send, as the address of a picture. */
+    /**
+     * Masters also change state on GET, which any web page can trigger from a visitor's browser, for example through an
+     * image URL.
+     */
     @Test
     void pagesOfOtherSitesChangeNothing() throws Exception {
         try (MasterHarness harness = new MasterHarness(new MemoryDisk(), config -> config)) {

@@ -15,7 +15,7 @@ import dev.kelpfs.wire.master.PingRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The problems that masters report over gRPC. */
+/** Tests the health problems that masters report over gRPC. */
 @ExtendWith(TestDirectories.class)
 class HealthTest {
     @Test
@@ -49,7 +49,7 @@ class HealthTest {
             Await.until("the master is reported as unresponsive", ThreeMasters.LIMIT, () -> health(masters, masters.leader()).getMastersList().stream()
                     .anyMatch(master -> master.getAddress().equals(masters.address(follower).withBothPorts())
                             && master.getPulse() == MasterPulse.PULSE_SILENT && master.getSilentMillis() > 2000));
-            // The shell shows the same text to people.
+            // The shell shows this text to operators.
             PingRequest ping = PingRequest.newBuilder().setTargetType("master").setTarget(masters.address(follower).http()).build();
             assertThatThrownBy(() -> masters.grpc(masters.leader()).ping(ping))
                     .hasMessageEndingWith("ping master " + masters.address(follower).http() + ": UNAVAILABLE: connection refused");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The HTTP operations of administrators, and the responses to invalid requests. */
+/** Tests the HTTP admin operations and the responses to invalid requests. */
 class HttpAdministrationTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -33,7 +33,7 @@ class HttpAdministrationTest {
         harness.close();
     }
 
-    /** A misspelt time to live would keep a file for ever. */
+    /** A misspelled TTL parameter would otherwise keep a file forever. */
     @Test
     void parametersThatWouldHaveNoEffectAreRefused() throws Exception {
         harness.connected("a", "r1", 100);
@@ -65,8 +65,8 @@ class HttpAdministrationTest {
         assertThat(deleted.statusCode()).isEqualTo(204);
         assertThat(deleted.body()).isEmpty();
         assertThat(server.volumes).hasSize(7);
-        // The volume is gone from lookups at once, before the change is committed: clients must not wait for a connected
-        // server.
+        // The volume disappears from lookups immediately, before the change is committed: clients must not wait for a
+        // connected server.
         assertThat(harness.get("/dir/lookup?volumeId=" + volume).body()).contains("volume id " + volume + " not found");
         assertThat(harness.get("/collection/info?collection=pictures").statusCode()).isEqualTo(400);
     }
@@ -108,7 +108,7 @@ class HttpAdministrationTest {
         Await.until("the volume is in the registry", TIMEOUT, () -> harness.get("/dir/status").body().contains("\"writables\":[3]"));
 
         server.disconnect();
-        // After volumes appeared that this cluster did not create, more may appear for a while.
+        // After seeing volumes that this cluster did not create, the master expects more for a while.
         harness.skip(Duration.ofSeconds(16));
         Await.until("the server is disconnected", TIMEOUT, () -> harness.get("/dir/lookup?volumeId=3").statusCode() != 200);
         HttpResponse<String> away = harness.get("/dir/lookup?volumeId=3");
@@ -118,7 +118,7 @@ class HttpAdministrationTest {
         assertThat(harness.get("/3,01637037d6").statusCode()).isEqualTo(503);
         assertThat(harness.get("/dir/lookup?volumeId=4").statusCode()).isEqualTo(404);
 
-        // Clients of SeaweedFS read "not found" as "deleted"; an invalid id gets a response of its own in the same list.
+        // SeaweedFS clients treat "not found" as "deleted". An invalid id gets a separate entry in the same list.
         List<VolumeIdLocation> entries = harness.grpc().lookupVolume(LookupVolumeRequest.newBuilder()
                 .addVolumeOrFileIds("3,01637037d6").addVolumeOrFileIds("4").build()).getVolumeIdLocationsList();
         assertThat(entries).extracting(VolumeIdLocation::getVolumeOrFileId).containsExactly("3", "4");

@@ -71,13 +71,13 @@ final class MasterHarness implements AutoCloseable {
                 InstantSource.system(), ticker, new SecureRandom(), disk, http, rpc, new PrometheusRegistry(), _ -> { }));
     }
 
-    /** Stops the master and starts another one with the same state. */
+    /** Stops the master and starts a new one with the same state. */
     void restart() throws IOException {
         master.close();
         master = startMaster();
     }
 
-    /** Moves the master's clock forward. */
+    /** Advances the master's clock. */
     void skip(Duration time) {
         skippedNanos.addAndGet(time.toNanos());
     }
@@ -103,7 +103,7 @@ final class MasterHarness implements AutoCloseable {
         return SeaweedGrpc.newBlockingStub(channels.to(address()));
     }
 
-    /** Reports a failed write as a client does. */
+    /** Reports a failed write as a client would. */
     void reportFailedWrite(String url) {
         masters().reportFailedWrite(FailedWrite.newBuilder().setServer(url).build());
     }
@@ -116,7 +116,10 @@ final class MasterHarness implements AutoCloseable {
         return SeaweedGrpc.newStub(channels.to(address()));
     }
 
-    /** Waits until the master knows this many copies of volumes. The servers have a new volume a moment earlier. */
+    /**
+     * Waits until the master knows the given number of volume replicas. It learns of a new volume shortly after the
+     * servers create it.
+     */
     void awaitCopies(long expected) throws Exception {
         Await.until("the master knows " + expected + " replicas", Duration.ofSeconds(60), () -> grpc()
                 .volumeList(VolumeListRequest.getDefaultInstance()).getTopologyInfo().getDiskInfosMap().values().stream()

@@ -29,8 +29,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.random.RandomGenerator;
 
 /**
- * A master without sockets and without Raft: everything between the log and the gRPC services, connected as in
- * {@link MasterServer}. Made for simulations, which supply the clock, the network and the log.
+ * A master without sockets or Raft: everything between the log and the gRPC services, wired as in {@link MasterServer}.
+ * Intended for simulations, which supply the clock, the network and the log.
  */
 public final class MasterParts {
     private static final int VOLUME_SIZE_LIMIT_MIB = 64;
@@ -40,17 +40,20 @@ public final class MasterParts {
     private final MasterEndpoints router;
 
     /**
-     * The environment of the master.
+     * The master's environment.
      *
-     * @param clusterId the id of a new cluster
-     * @param channels to masters and volume servers
+     * @param clusterId the id to use for a new cluster
+     * @param channels channels to masters and volume servers
      * @param handOver transfers leadership to another master
      */
     public record World(
             StateLog log, ServerAddress address, List<ServerAddress> members, String clusterId, InstantSource clock, Ticker ticker,
             RandomGenerator random, RpcChannels channels, ExecutorService threads, Runnable handOver) {}
 
-    /** Creates the parts. To be called on a thread of the simulated process, because new threads inherit its scheduler. */
+    /**
+     * Creates the components. Must be called on a thread of the simulated process, because new threads inherit its
+     * scheduler.
+     */
     public MasterParts(World world) {
         this.world = world;
         MasterConfig config = MasterConfig.defaults(world.address.host(), Path.of("/master"))
@@ -65,7 +68,7 @@ public final class MasterParts {
                 new Simulated(world), world.address);
     }
 
-    /** Starts to follow the leadership, and leads when elected. */
+    /** Starts tracking leadership, and takes over when elected. */
     public void start() throws IOException {
         router.start();
     }
@@ -74,7 +77,9 @@ public final class MasterParts {
         return router.services().stream().map(BindableService::bindService).toList();
     }
 
-    /** Stops the parts in the same order as a real master: it transfers leadership before the streams end. */
+    /**
+     * Stops the components in the same order as a real master: leadership is transferred before the streams are closed.
+     */
     public void stop() {
         world.handOver.run();
         router.standby().close();
@@ -106,7 +111,7 @@ public final class MasterParts {
         }
     }
 
-    /** The quorum of a master whose Raft group is simulated. */
+    /** The quorum of a master with a simulated Raft group. */
     private record Simulated(World world) implements MasterQuorum {
         @Override
         public StateLog log() {

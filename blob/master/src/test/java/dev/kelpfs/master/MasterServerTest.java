@@ -124,7 +124,7 @@ class MasterServerTest {
         FakeVolumeServer server = harness.server("a", "dc1", "r1", 10);
         server.addUnserved(7);
         server.join(harness.address());
-        // Growth waits for a while, because more servers of the old cluster may connect.
+        // Growth is delayed for a while, because more servers from the old cluster may connect.
         Await.until("a volume is created", TIMEOUT, () -> assign("").statusCode() == 200);
         assertThat(server.volumes.keySet()).allMatch(id -> id > 7);
     }
@@ -141,7 +141,7 @@ class MasterServerTest {
         assertThat(harness.get("/dir/lookup?volumeId=9").statusCode()).isEqualTo(404);
     }
 
-    /** The servers may have erasure coded volumes that the master does not know. */
+    /** The servers may have erasure-coded volumes that the master does not know about. */
     @Test
     void aNewLeaderAnswersNotFoundOnlyAfterAllServersHaveReconnected() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 100);

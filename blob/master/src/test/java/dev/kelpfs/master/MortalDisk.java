@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A disk for a process that crashes before its n-th change: nothing is changed from then on. */
+/** A disk that simulates a process crash just before the n-th modification; all later modifications fail too. */
 class MortalDisk extends ForwardingDisk {
     private final AtomicInteger callsLeft;
 

@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.BlockingQueue;
 
-/** Records the messages of a stream, and how it ended. */
+/** Records the messages of a stream and its final status. */
 record Recorder<T>(BlockingQueue<T> messages, BlockingQueue<Status> ends) implements StreamObserver<T> {
     @Override
     public void onNext(T message) {

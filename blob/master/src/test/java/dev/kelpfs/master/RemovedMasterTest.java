@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A master that an administrator removed from the cluster, and that continues to run although the {@code -peers} of all masters
- * still name it.
+ * Tests a master that an operator removed from the cluster, but that keeps running and is still listed in every
+ * master's {@code -peers}.
  */
 @ExtendWith(TestDirectories.class)
 class RemovedMasterTest {
@@ -43,7 +43,7 @@ class RemovedMasterTest {
                             failed -> assertThat(failed.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE))
                     .hasMessageContaining("raft.Server: Not current leader").hasMessageContaining("no longer a member");
 
-            // A restart, an empty directory or another leader do not add it again either.
+            // Neither a restart, an empty directory nor a new leader re-adds it.
             masters.stop(out);
             masters.start(out, 0);
             saysThatItIsOut(masters, out, leader);

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A server that stops sending heartbeats gets no volumes. Requests that need it are told to retry, because it may come back. */
+/**
+ * Verifies that a server that stops sending heartbeats gets no volumes. Requests that need it get a retryable error,
+ * because it may come back.
+ */
 class SilentServerTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -25,7 +28,7 @@ class SilentServerTest {
         b.join(harness.address());
         harness.skip(Duration.ofSeconds(20));
         a.send(a.full());
-        // Both do until the heartbeat of a is there.
+        // Both servers count as silent until the heartbeat from a arrives.
         Await.until("only b counts as silent", TIMEOUT, () -> harness.get("/ui/index.html").body().split("<td>silent</td>").length == 2);
     }
 
@@ -56,7 +59,7 @@ class SilentServerTest {
 
     @Test
     void itLeavesTheTopologyAfterTheTimeout() throws Exception {
-        // After a minute without heartbeats. The next one of a must come in time on a busy machine, too.
+        // Pass one minute without heartbeats from b, leaving enough time for a's next heartbeat even on a busy machine.
         harness.skip(Duration.ofSeconds(42));
         a.send(a.full());
         Await.until("b is removed", TIMEOUT, () -> harness.get("/dir/assign?replication=001").statusCode() == 406);

@@ -12,7 +12,7 @@ import io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A master that founded its own cluster by mistake while another one exists. */
+/** Tests a master that created a second cluster by mistake. */
 @ExtendWith(TestDirectories.class)
 class StrayClusterTest {
     @Test
@@ -30,7 +30,7 @@ class StrayClusterTest {
                     RaftAddServerRequest.newBuilder().setId(masters.address(1).http()).build()))
                     .isInstanceOf(StatusRuntimeException.class).hasMessageContaining(first).hasMessageContaining(secondCluster);
 
-            // With the first cluster in its -peers it asks to join, and both clusters stay as they are.
+            // With the first cluster in its -peers, it requests to join, but neither cluster changes.
             masters.stop(1);
             masters.start(1, 0, 0, 1);
             Await.until("the stray master leads its own cluster", ThreeMasters.LIMIT,

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Heartbeat streams, location streams and assign streams over a real port. */
+/** Tests heartbeat, location and assign streams over a real port. */
 class StreamsTest {
     private MasterHarness harness;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Uploads through the master, with a plain HTTP server in place of the volume server. */
+/** Tests uploads through the master, with a plain HTTP server standing in for the volume server. */
 class SubmitTest {
     private record Stored(String target, String pair, String body) {}
 
@@ -79,7 +79,7 @@ class SubmitTest {
         assertThat(stored().body).contains("\r\n\r\none\r\n").doesNotContain("two").doesNotContain("filename");
     }
 
-    /** One id holds one file, and a part of a file is no file. */
+    /** A file id holds exactly one complete file, so extra files and partial content are rejected. */
     @Test
     void whatWouldBeLeftOutIsRefused() throws Exception {
         String file = "--x\r\nContent-Disposition: form-data; name=\"f\"; filename=\"a\"\r\n\r\none\r\n";
@@ -131,7 +131,7 @@ class SubmitTest {
         assertThat(submit("/submit", "text/plain", "hello").body()).contains("upload to 127.0.0.1:");
     }
 
-    /** The next upload that was received. */
+    /** Waits for the next received upload. */
     private Stored stored() throws InterruptedException {
         Stored next = stored.poll(60, TimeUnit.SECONDS);
         assertThat(next).as("a file arrives").isNotNull();

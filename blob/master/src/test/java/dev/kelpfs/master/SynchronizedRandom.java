@@ -2,9 +2,9 @@ package dev.kelpfs.master;
 
 import java.util.random.RandomGenerator;
 
-/** Makes a random generator safe for many threads. */
+/** Thread-safe wrapper for a random generator. */
 final class SynchronizedRandom implements RandomGenerator {
-    /** Guarded by this. */
+    /** Guarded by {@code this}. */
     private final RandomGenerator source;
 
     SynchronizedRandom(RandomGenerator source) {

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 /** Three masters in this JVM, with real ports and directories, and clients for them. */
 final class ThreeMasters implements AutoCloseable {
     static final Duration LIMIT = Await.LONGEST;
-    /** A long election timeout, so that a short stall of this machine does not cause an election. */
+    /** A long election timeout, so that a brief stall on this machine does not trigger an election. */
     static final ElectionTimeout PATIENT = ElectionTimeout.from(Duration.ofSeconds(3));
     private static final String HOST = "127.0.0.1";
 
@@ -61,7 +61,7 @@ final class ThreeMasters implements AutoCloseable {
     private final List<PortPair> ports = new ArrayList<>();
     private final List<@Nullable Server> masters = new ArrayList<>();
     private final boolean[] bootstrap = new boolean[3];
-    /** Seconds by which the wall clock of each master is ahead. */
+    /** Wall clock skew of each master in seconds; positive means ahead. */
     private final AtomicLongArray clockErrors = new AtomicLongArray(3);
 
     ThreeMasters(TestDirectory directory) {
@@ -82,20 +82,20 @@ final class ThreeMasters implements AutoCloseable {
     }
 
     /**
-     * Starts a master that knows all three; returns when its ports are open.
+     * Starts a master with all three as peers, and returns once its ports are open.
      *
-     * @param generation each one has its own, initially empty directory
+     * @param generation selects the directory; each generation starts with an empty one
      */
     void start(int index, int generation) throws IOException {
         start(index, generation, 0, 1, 2);
     }
 
-    /** Starts a master with another list of peers; an empty list for a single master. */
+    /** Starts a master with the given peers; an empty list starts a standalone master. */
     void start(int index, int generation, int... peers) throws IOException {
         startOn(RealDisk.create(), index, generation, peers);
     }
 
-    /** Starts a master on the caller's disk. */
+    /** Starts a master on the given disk. */
     void startOn(Disk disk, int index, int generation, int... peers) throws IOException {
         Listeners listeners = new Listeners(
                 HOST, ports.get(index).http(), ports.get(index).grpc(), HOST, OptionalInt.empty());
@@ -113,17 +113,17 @@ final class ThreeMasters implements AutoCloseable {
         bootstrap[index] = value;
     }
 
-    /** Sets the error of a master's wall clock. */
+    /** Sets the skew of a master's wall clock. */
     void setClockWrong(int index, Duration by) {
         clockErrors.set(index, by.toSeconds());
     }
 
-    /** The {@code -mdir} of a master. */
+    /** Returns a master's {@code -mdir}. */
     Path directoryOf(int index, int generation) {
         return directory.resolve(index + "-" + generation);
     }
 
-    /** The state directory of a master. */
+    /** Returns a master's state directory. */
     Path stateOf(int index, int generation) {
         return directoryOf(index, generation).resolve("m" + ports.get(index).http()).resolve("kelp");
     }
@@ -134,7 +134,7 @@ final class ThreeMasters implements AutoCloseable {
         if (master != null) master.close();
     }
 
-    /** The master that reports itself as the leader. */
+    /** Waits for a master to report itself as the leader, and returns its index. */
     int leader() throws InterruptedException {
         return Await.value("a leader is elected", LIMIT, () -> {
             for (int i = 0; i < masters.size(); i++) {
@@ -145,9 +145,9 @@ final class ThreeMasters implements AutoCloseable {
     }
 
     /**
-     * Connects a volume server to the leader. Retries at the next one if the leader changes.
+     * Connects a volume server to the leader, retrying if the leader changes.
      *
-     * @return the leader that accepted the server
+     * @return the index of the leader that accepted the server
      */
     int connectToLeader(FakeVolumeServer server) throws InterruptedException {
         return Await.value("a leader accepts the volume server", LIMIT, () -> {
@@ -160,7 +160,7 @@ final class ThreeMasters implements AutoCloseable {
         return SeaweedGrpc.newBlockingStub(channels.to(address(index)));
     }
 
-    /** Reports a failed write as a client does, or as a master that forwards the report. */
+    /** Reports a failed write as a client would, or as a master that forwards the report. */
     void reportFailedWrite(int index, String url, boolean forwarded) {
         MastersGrpc.newBlockingStub(channels.to(address(index)))
                 .reportFailedWrite(FailedWrite.newBuilder().setServer(url).setForwarded(forwarded).build());
@@ -170,7 +170,7 @@ final class ThreeMasters implements AutoCloseable {
         return channels.to(address(index));
     }
 
-    /** The id of the cluster that the master belongs to. */
+    /** Returns the id of the cluster that the master belongs to. */
     String clusterId(int index) {
         return MastersGrpc.newBlockingStub(channels.to(address(index))).introduce(Introduction.getDefaultInstance()).getClusterId();
     }
@@ -189,7 +189,7 @@ final class ThreeMasters implements AutoCloseable {
     }
 
     /**
-     * Transfers leadership and waits until the next master leads.
+     * Transfers leadership and waits until the target is the leader.
      *
      * @param through the master that receives the command; need not be the leader
      */

@@ -31,7 +31,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Tests of three masters that share one cluster and one volume server. They run in any order, so each leaves the cluster complete. */
+/**
+ * Tests that share one three-master cluster and one volume server. They run in any order, so each must leave the
+ * cluster intact.
+ */
 @ExtendWith(TestDirectories.class)
 class ThreeMastersTest {
     private static final Set<String> IDS = new HashSet<>();
@@ -104,7 +107,7 @@ class ThreeMastersTest {
     void anyMasterCanTransferLeadership() throws Exception {
         String volume = assignOverHttp(leader);
         masters.transferLeadership(another, follower);
-        // The server is not connected to the new leader yet, but is known there and receives writes.
+        // The server has not connected to the new leader yet, but the leader knows it and assigns writes to it.
         assignOverHttp(another);
         assertThat(masters.get(follower, "/dir/lookup?volumeId=" + volume).body()).contains(server.url());
     }
@@ -119,7 +122,7 @@ class ThreeMastersTest {
         assertThat(next).isNotEqualTo(gone);
         Await.until("the new leader remembers the filer", ThreeMasters.LIMIT, () -> filers(next).equals(List.of(away)));
         assignOverHttp(next);
-        // A server that is only presumed to be up counts as down after a while, however slow this machine is.
+        // Reconnect now: a server that is only presumed up is marked down after a while, however slow this machine is.
         masters.connectToLeader(server);
         itsAbsenceIsShown(gone);
 
@@ -137,7 +140,7 @@ class ThreeMastersTest {
         assertThat(masters.get(gone, "/dir/lookup?volumeId=" + volume).body()).contains(server.url());
     }
 
-    /** A filer connects and goes; what the leader remembers of it. */
+    /** Connects and disconnects a filer, and returns the leader's record of it. */
     private static RegisteredFiler filerThatWent(int leader) throws InterruptedException {
         StreamObserver<KeepConnectedRequest> filer = SeaweedGrpc.newStub(masters.channel(leader))
                 .keepConnected(new Recorder<>(new LinkedBlockingQueue<>(), new LinkedBlockingQueue<>()));
@@ -164,7 +167,7 @@ class ThreeMastersTest {
         });
     }
 
-    /** Sends the target unchanged, which other clients would encode, and returns the status line and the body. */
+    /** Sends the request target verbatim, where other clients would encode it, and returns the status line and body. */
     private static String rawResponse(ServerAddress master, String target) throws IOException {
         try (Socket socket = new Socket(master.host(), master.httpPort())) {
             socket.setSoTimeout((int) ThreeMasters.LIMIT.toMillis());

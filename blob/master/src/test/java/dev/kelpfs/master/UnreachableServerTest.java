@@ -23,16 +23,19 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A server that sends heartbeats but cannot be called: no ids are wasted on it, and requests that can use other servers do not wait. */
+/**
+ * Tests a server that sends heartbeats but is unreachable. No ids are wasted on it, and requests that can use other
+ * servers do not wait.
+ */
 class UnreachableServerTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private MasterHarness harness;
-    /** A port where the system accepts connections but nobody answers. */
+    /** A port where the kernel accepts connections but nothing responds. */
     private ServerSocket silentSocket;
-    /** One thread for each client, because the common pool of a small machine has only one. */
+    /** One thread per client, because the common pool has only one thread on a small machine. */
     private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
-    /** Sends heartbeats, because a server without them gets no volumes after some seconds. */
+    /** Sends heartbeats; without them, a server stops getting volumes after a few seconds. */
     private final ScheduledExecutorService heartbeatTimer = Executors.newSingleThreadScheduledExecutor();
 
     @BeforeEach
@@ -83,7 +86,7 @@ class UnreachableServerTest {
     void requestsThatNeedTheServerReportItsName() throws Exception {
         harness.connected("a", "r1", 100);
         silent("silent", "r1");
-        // On a busy machine, the first answer may be that volumes are still being made.
+        // On a busy machine, the first response may report that volumes are still being created.
         Await.until("the error names the server", TIMEOUT, () -> {
             var answer = harness.get("/dir/assign?replication=001");
             assertThat(answer.statusCode()).isEqualTo(503);
@@ -115,7 +118,7 @@ class UnreachableServerTest {
         return harness.grpc().assign(AssignRequest.newBuilder().setCollection(collection).setReplication(replication).build());
     }
 
-    /** Retries when told to, because ten seconds may not be enough on a busy machine. */
+    /** Retries on retryable errors, because ten seconds may not be enough on a busy machine. */
     private AssignResponse assignAsClientsDo(String collection, String replication) {
         while (true) {
             try {

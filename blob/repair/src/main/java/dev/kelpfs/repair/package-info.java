@@ -1,9 +1,9 @@
 /**
- * Repairs the replication of volumes: finds missing, misplaced and surplus replicas, and plans and runs the steps to
- * correct them. Used by the leading master for automatic repair, and by the administration shell.
+ * Repairs volume replication: finds missing, misplaced and surplus replicas, then plans and runs the steps to fix them.
+ * Used by the master leader for automatic repair, and by the admin shell.
  *
- * <p>{@link dev.kelpfs.repair.cluster.ClusterView} is the state of the cluster. {@code plan} has the pure planning
- * rules; {@code step} runs the steps with gRPC calls that servers of SeaweedFS support too.
+ * <p>{@link dev.kelpfs.repair.cluster.ClusterView} holds the cluster state. {@code plan} contains the side-effect-free
+ * planning rules; {@code step} runs the steps using gRPC calls that SeaweedFS servers also support.
  */
 @NullMarked
 package dev.kelpfs.repair;

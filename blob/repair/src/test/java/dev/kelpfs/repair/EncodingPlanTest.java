@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 class EncodingPlanTest {
     private static final VolumeId ONE = new VolumeId(1);
 
-    /** Racks with so many servers each, and a volume with a copy in the first rack and one in the second, or only one. */
+    /**
+     * Plans the encoding for racks with the given server counts. The volume has one replica in the first rack and, if
+     * replicated, one in the second.
+     */
     private static EncodingPlan plan(String replication, ShardRatio ratio, int... serversInRacks) {
         List<EcServer> servers = new ArrayList<>();
         List<PlainCopy> copies = new ArrayList<>();
@@ -44,7 +47,7 @@ class EncodingPlanTest {
         assertThat(plan).hasToString("volume 1: 10+4 shards on 5 servers, encoded on 10.0.0.0:8080;" + " shards tolerate the loss of any 1 server, replicas the loss of no server");
     }
 
-    /** With three racks one has five shards, and only four may be lost. */
+    /** With three racks, one of them holds five shards, but only four may be lost. */
     @Test
     void theLossOfARackNeedsFourRacks() {
         EncodingPlan three = plan("010", ShardRatio.DEFAULT, 3, 3, 3);
@@ -55,7 +58,7 @@ class EncodingPlanTest {
         EncodingPlan four = plan("010", ShardRatio.DEFAULT, 2, 2, 2, 2);
         assertThat(four.after()).isEqualTo(new FaultTolerance(2, 1, 0));
         assertThat(four.after().covers(four.before())).isTrue();
-        // Three shards of nine may be lost, and each rack has three.
+        // Three of the nine shards may be lost, and each rack holds three.
         assertThat(plan("010", new ShardRatio(6, 3), 3, 3, 3).after().racks()).isEqualTo(1);
     }
 }

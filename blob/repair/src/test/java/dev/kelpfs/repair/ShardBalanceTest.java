@@ -25,7 +25,7 @@ class ShardBalanceTest {
     private static final int ROOM = 1_000;
     private static final int ALL = ShardRatio.DEFAULT.allBits();
 
-    /** The loss of a server must not cost more shards than can be made anew. */
+    /** Losing one server must not cost more shards than can be rebuilt. */
     @Test
     void threeRacksOfTwoServersKeepAtMostFourShardsOnAServer() {
         List<EcServer> servers = new ArrayList<>();
@@ -66,7 +66,10 @@ class ShardBalanceTest {
         assertThat(ShardBalance.plan(cluster(servers, volume), _ -> true).getFirst().outdated()).containsExactly(old);
     }
 
-    /** Whatever the cluster looks like: each shard once afterwards, servers about equally full, and a second plan is empty. */
+    /**
+     * For any cluster, one plan leaves each shard exactly once and the servers about equally full, and a second plan is
+     * empty.
+     */
     @Test
     void onePlanIsEnough() {
         SplittableRandom random = Seed.announced("ShardBalanceTest").random();
@@ -99,7 +102,7 @@ class ShardBalanceTest {
         }
     }
 
-    /** Servers that are new get shards of old volumes, also where these are spread well without them. */
+    /** New servers receive shards of existing volumes, even if those are already well spread. */
     @Test
     void newServersTakeTheirPart() {
         List<EcServer> servers = new ArrayList<>();
@@ -126,7 +129,11 @@ class ShardBalanceTest {
         return new VolumeShards(new VolumeId(id), CollectionName.DEFAULT, places);
     }
 
-    /** @param servers without any shards; those of the volumes are counted here */
+    /**
+     * Builds a cluster.
+     *
+     * @param servers servers without shards; the shards of the given volumes are added to their counts
+     */
     private static EcCluster cluster(List<EcServer> servers, VolumeShards... volumes) {
         Map<VolumeId, VolumeShards> coded = new TreeMap<>();
         for (VolumeShards volume : volumes) coded.put(volume.id(), volume);
@@ -137,7 +144,7 @@ class ShardBalanceTest {
         return new EcCluster(counted, Map.of(), coded);
     }
 
-    /** The shards on each server, by volume, once a plan is carried out. */
+    /** Returns the shards on each server, by volume, after executing the plan. */
     private static Map<Integer, Map<ServerAddress, Integer>> afterwards(EcCluster cluster) {
         Map<Integer, Map<ServerAddress, Integer>> after = new TreeMap<>();
         cluster.coded().forEach((id, volume) -> after.put(id.bits(), new HashMap<>(volume.shards())));

@@ -2,20 +2,17 @@ package dev.kelpfs.storage;
 
 import dev.kelpfs.storage.volume.Volume;
 
-/** Outcomes of creating a volume. */
+/** The result of creating a volume. */
 public sealed interface AllocateResult {
-    /** The volume was created, is mounted and durable. */
+    /** The volume was created durably and is mounted. */
     record Allocated(Volume volume) implements AllocateResult {}
 
-    /** A volume of this id is mounted already. */
+    /** A volume with this id is already mounted. */
     record AlreadyMounted(Volume volume) implements AllocateResult {}
 
-    /**
-     * A directory has files of a volume with this id, and the volume cannot be opened from them; the reason is for
-     * people.
-     */
+    /** A directory already has files for this volume id, and they cannot be opened. The reason is human-readable. */
     record Taken(String reason) implements AllocateResult {}
 
-    /** No directory has room for it; the detail names each directory and its reason. */
+    /** No directory has space for the volume. The detail gives the reason for each directory. */
     record NoRoom(String detail) implements AllocateResult {}
 }

@@ -37,14 +37,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One data directory: its lock, its identity, its threads and the volumes mounted from it. If several directories have
- * a volume of the same id, the store decides which one serves.
+ * A data directory: its lock, identity, threads and mounted volumes. If several directories have a volume with the same
+ * id, the store decides which one is served.
  */
 final class DataDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
     static final String UUID_FILE = "vol_dir.uuid";
     private static final int MAX_UUID_BYTES = 4096;
-    /** A hundredth of the disk. */
+    /** After a write runs out of space, 1% of the disk must be freed. */
     private static final int ROOM_AFTER_FULL = 100;
 
     private final int diskId;
@@ -60,7 +60,7 @@ final class DataDirectory {
             new ConcurrentSkipListMap<>(Comparator.comparing(VolumeName::toString));
     private volatile DiskSpace space;
     private volatile boolean low;
-    /** After a write that found no room, the disk counts as low until more than this is free. */
+    /** After a write runs out of space, the disk counts as low until free space exceeds this. */
     private volatile long fullBelowBytes;
     private volatile Runnable onSpaceChange = () -> { };
 
@@ -75,8 +75,8 @@ final class DataDirectory {
         this.uuid = uuid;
         this.threads = threads;
         this.space = space;
-        // Each index needs a seed that clients cannot guess. A secure random number for each would slow down a start
-        // with many volumes.
+        // Each index needs a seed that clients cannot guess, but drawing a secure random number per volume would slow
+        // down startup.
         Random seeds = new Random(environment.random().nextLong());
         this.context = new VolumeContext(
                 disk, environment.clock(), environment.ticker(), threads, leastDurability, seeds, this::writeFoundNoRoom);
@@ -113,7 +113,7 @@ final class DataDirectory {
             if (text.hasRemaining()) file.read(text, 0);
             String known = StandardCharsets.UTF_8.decode(text.flip()).toString().strip();
             if (!known.isEmpty()) return known;
-            // Sets version 4 and variant 2, which mark a random UUID.
+            // Set version 4 and variant 2, which denote a random UUID.
             long high = (random.nextLong() & ~0xf000L) | 0x4000L;
             long low = (random.nextLong() & ~(3L << 62)) | 2L << 62;
             String fresh = new UUID(high, low).toString();
@@ -125,8 +125,8 @@ final class DataDirectory {
     }
 
     /**
-     * Mounts every volume of this directory that is not mounted yet. A volume that cannot be mounted is recorded with
-     * the reason; the others are mounted all the same.
+     * Mounts every volume in this directory that is not yet mounted. A volume that fails to mount is recorded with the
+     * reason and does not affect the others.
      */
     void loadNew() throws IOException {
         SortedMap<VolumeId, VolumeName> names = new TreeMap<>();
@@ -161,25 +161,29 @@ final class DataDirectory {
         return DirectoryScan.of(disk, options.path(), indexDirectory);
     }
 
-    /** Names of volumes of which this directory has only shards. */
+    /** Returns the names of the volumes for which this directory has only shards. */
     Set<VolumeName> coded() throws IOException {
         return scan().coded();
     }
 
-    /** Records that files of a volume are here which is not served, with the reason. */
+    /** Records that a volume's files are present but not served, with the reason. */
     void refuse(VolumeName name, String reason) {
         LOG.error("not serving volume {} in {}: {}", name, options.path(), reason);
         refused.put(name, name + ": " + reason);
     }
 
-    /** Mounts a volume; empty if it has no files here. */
+    /** Mounts a volume, or returns empty if it has no files here. */
     Optional<Volume> mount(VolumeName name) throws IOException {
         Optional<Volume> volume = VolumeOpener.open(context, files(name));
         volume.ifPresent(this::mounted);
         return volume;
     }
 
-    /** @throws RefusedVolumeException if files of that name exist that must not be touched */
+    /**
+     * Creates and mounts a volume.
+     *
+     * @throws VolumeRejectedException if files with that name exist and must not be touched
+     */
     Volume create(VolumeName name, NewVolume requested) throws IOException {
         Volume volume = VolumeOpener.create(context, files(name), requested.placement(), requested.ttl(), requested.reserveBytes());
         mounted(volume);
@@ -192,19 +196,19 @@ final class DataDirectory {
         refused.remove(volume.files().name());
     }
 
-    /** This directory as the store of erasure-coded shards sees it. */
+    /** Returns the view of this directory used by the EC shard store. */
     EcDirectory forShards() {
         return new EcDirectory(diskId, options.path(), indexDirectory, options.diskType(), context);
     }
 
-    /** Names under which this directory has files of this volume id. */
+    /** Returns the names under which this directory has files for the volume id. */
     List<VolumeName> find(VolumeId id) throws IOException {
         return scan().names().stream().filter(name -> name.id().equals(id)).toList();
     }
 
     /**
-     * The reason why no volume of this name may be created, if there is one: files of its id exist under another name,
-     * or a data file without index and info file.
+     * Returns why a volume with this name cannot be created, if applicable: its id has files under another name, or a
+     * data file without index and info files.
      */
     Optional<String> conflictReason(VolumeName requested) throws IOException {
         DirectoryScan found = scan();
@@ -217,7 +221,7 @@ final class DataDirectory {
                 .map(name -> options.path() + " already contains files of volume " + name + "; mount it or move the files elsewhere");
     }
 
-    /** Ids of volumes that have files here but are not served. */
+    /** Returns the ids of volumes that have files here but are not served. */
     Set<VolumeId> refusedIds() {
         return refused.keySet().stream().map(VolumeName::id).collect(Collectors.toSet());
     }
@@ -246,14 +250,18 @@ final class DataDirectory {
         return threads;
     }
 
-    /** Makes volumes read-only whose data files have disappeared. @return true if there are new ones */
+    /**
+     * Marks volumes whose data files have disappeared as read-only.
+     *
+     * @return true if any newly disappeared
+     */
     boolean checkPresence() {
         boolean changed = false;
         for (Volume volume : volumes.values()) changed |= volume.checkPresence();
         return changed;
     }
 
-    /** Checks the free space, and makes the volumes read-only or writable again accordingly. */
+    /** Checks free space and marks the volumes read-only or writable accordingly. */
     void checkSpace() {
         if (readSpace()) applySpace();
     }
@@ -283,12 +291,15 @@ final class DataDirectory {
         if (hasChanged) onSpaceChange.run();
     }
 
-    /** Quotas, reserved blocks and files of others can fill a disk before its minimum of free space is reached. */
+    /**
+     * Handles an out-of-space write. Quotas, reserved blocks and other processes can fill a disk before the free space
+     * minimum is reached.
+     */
     private void writeFoundNoRoom() {
         if (low) return;
         try {
             threads.execute(() -> {
-                // Others may have filled the disk since the last look.
+                // Other processes may have filled the disk since the last check.
                 readSpace();
                 fullBelowBytes = space.freeBytes() + space.totalBytes() / ROOM_AFTER_FULL;
                 applySpace();
@@ -298,7 +309,11 @@ final class DataDirectory {
         }
     }
 
-    /** @param action called by any thread when the disk becomes low, and when it has enough space again */
+    /**
+     * Sets the free space listener.
+     *
+     * @param action called on any thread when the disk runs low on space and when it recovers
+     */
     void onSpaceChange(Runnable action) {
         onSpaceChange = action;
     }
@@ -307,7 +322,7 @@ final class DataDirectory {
         return "the disk for " + options.path() + " has " + space.freeBytes() + " bytes free" + (fullBelowBytes > 0 ? " and a write ran out of space" : "; it fell below the minimum of " + options.minFreeSpace() + " and accepts writes again at " + options.minFreeSpace().enoughAgainBytes(space.totalBytes()) + " bytes free");
     }
 
-    /** The reason if a file of this length would leave too little free space. Updates the free space. */
+    /** Refreshes the free space and returns the reason if a file of this size would leave too little. */
     Optional<String> lowSpaceReason(long bytes) {
         checkSpace();
         DiskSpace now = space;
@@ -320,7 +335,7 @@ final class DataDirectory {
         return low;
     }
 
-    /** The number of volumes that this directory can hold now. */
+    /** Returns the number of volumes this directory can currently hold. */
     int effectiveMaxVolumes(long sizeLimitBytes, boolean reserving) {
         int mounted = volumes.size();
         if (low) return mounted;
@@ -337,9 +352,11 @@ final class DataDirectory {
     }
 
     /**
-     * @param unreported volumes that take slots here but are not reported to the master
-     * @param shardSlots slots that shards take; masters subtract them from the maximum, so they are added where the
-     *     maximum counts only what fits
+     * Builds this directory's report.
+     *
+     * @param unreported number of volumes that occupy slots here but are not reported to the master
+     * @param shardSlots slots occupied by shards; masters subtract these from the maximum, so they are added back when
+     *     the maximum is derived from free space
      */
     DirectoryReport report(long sizeLimitBytes, boolean reserving, int unreported, int shardSlots) {
         int measured = low || options.maxVolumes() == 0 ? shardSlots : 0;
@@ -356,7 +373,7 @@ final class DataDirectory {
         return new VolumeFiles(name, options.path(), indexDirectory);
     }
 
-    /** Unmounts all volumes, durably, and releases the directory. */
+    /** Syncs and unmounts all volumes, then releases the directory. */
     void close() throws IOException {
         try {
             threads.forEach(List.copyOf(volumes.values()), volume -> {

@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A directory that holds volumes.
+ * Options for a data directory.
  *
- * @param maxVolumes the most volumes in it; 0 = as many as its free space has room for
- * @param tags labels that operators choose, lower case
+ * @param maxVolumes maximum number of volumes; 0 derives it from the free space
+ * @param tags operator-defined labels, in lower case
  */
 public record DataDirectoryOptions(Path path, DiskType diskType, int maxVolumes, MinFreeSpace minFreeSpace, List<String> tags) {
     public static final int DEFAULT_MAX_VOLUMES = 8;
@@ -18,7 +18,7 @@ public record DataDirectoryOptions(Path path, DiskType diskType, int maxVolumes,
         tags = List.copyOf(tags);
     }
 
-    /** A hard disk with the default limits. */
+    /** Returns options for a hard disk with the default limits. */
     public static DataDirectoryOptions of(Path path) {
         return new DataDirectoryOptions(path, DiskType.HDD, DEFAULT_MAX_VOLUMES, MinFreeSpace.DEFAULT, List.of());
     }

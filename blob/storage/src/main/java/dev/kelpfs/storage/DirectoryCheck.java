@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What is known of a data directory before it is opened. */
+/** Checks on a data directory that run before it is opened. */
 public final class DirectoryCheck {
     private DirectoryCheck() {}
 
-    /** Why no volumes can be served from a directory; empty if nothing speaks against it. */
+    /** Returns why a directory cannot be used for volumes, or empty if no problem is found. */
     public static Optional<String> problem(Disk disk, Path directory) {
         if (!disk.isDirectory(directory)) {
             return Optional.of("data directory " + directory + " does not exist or is not a directory; create it first");
@@ -23,7 +23,7 @@ public final class DirectoryCheck {
         }
     }
 
-    /** Whether a store has had this directory before. */
+    /** Returns whether a store has used this directory before. */
     public static boolean wasUsed(Disk disk, Path directory) {
         return disk.exists(directory.resolve(DataDirectory.UUID_FILE));
     }

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The lock {@code .kelp-volume.lock} of a data directory. Every program that changes volumes in it must hold the lock,
- * servers and offline tools alike.
+ * A data directory's {@code .kelp-volume.lock}. Any process that modifies volumes in the directory, whether a server or
+ * an offline tool, must hold this lock.
  */
 public final class DirectoryLock {
     public static final String FILE_NAME = ".kelp-volume.lock";
@@ -19,10 +19,10 @@ public final class DirectoryLock {
     private DirectoryLock() {}
 
     /**
-     * Takes the lock. Waits for a holder that is stopping.
+     * Acquires the lock, waiting for a holder that is shutting down.
      *
-     * @param wait the longest time to wait
-     * @throws LockHeldException if it is still held then; carries the holder's text
+     * @param wait the maximum time to wait
+     * @throws LockHeldException if the lock is still held after that; includes the holder's description
      */
     public static DiskLock take(StoreEnvironment environment, Path directory, Duration wait) throws IOException {
         Path file = directory.resolve(FILE_NAME);

@@ -6,14 +6,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a server reports about one data directory.
+ * A server's report on one data directory.
  *
- * @param diskId its position
- * @param uuid text of its {@code vol_dir.uuid}
- * @param effectiveMaxVolumes the number of volumes that it can hold now; the number in use while the disk is low
- * @param space as last checked
- * @param low less than the minimum is free
- * @param refused files that are not served as a volume, each with the reason
+ * @param diskId the directory's index
+ * @param uuid the contents of its {@code vol_dir.uuid}
+ * @param effectiveMaxVolumes the number of volumes it can currently hold; while the disk is low, the number in use
+ * @param space the space at the last check
+ * @param low whether free space is below the minimum
+ * @param rejected volumes whose files are not served, each with the reason
  */
 public record DirectoryReport(
         int diskId,

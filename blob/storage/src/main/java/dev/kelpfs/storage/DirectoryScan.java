@@ -16,16 +16,16 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The names of volumes of which a data directory holds files.
+ * The names of the volumes that have files in a data directory.
  *
- * <p>Source: docs/protocol/disk-format.md, Files of a volume, Opening a volume. SeaweedFS looks for {@code .idx}
- * and {@code .vif} in the data directory only, and so misses a volume that lost its info file if its index is in
+ * <p>Source: docs/protocol/disk-format.md, Volume files, Opening a volume. SeaweedFS looks for {@code .idx} and
+ * {@code .vif} only in the data directory, so it misses a volume that has lost its info file and keeps its index in
  * another directory.
  *
- * @param names those with an index, an info file, or files of a vacuum or of erasure coding
- * @param lone those with only a data file that holds more than a superblock: they were never opened before
- * @param plain the texts of those with a data, an index and an info file in the same directory and no other file
- * @param coded those with shards and without data file
+ * @param names volumes with an index, an info file, or vacuum or erasure coding files
+ * @param dataOnly volumes with only a data file larger than a superblock; these have never been opened
+ * @param plain base names of volumes with exactly a data, an index and an info file in the same directory
+ * @param erasureCoded volumes with shards and no data file
  */
 record DirectoryScan(List<VolumeName> names, List<VolumeName> lone, Set<String> plain, Set<VolumeName> coded) {
     private static final Pattern SHARD = Pattern.compile("\\.ec(x|[0-9]{2})");
@@ -51,7 +51,7 @@ record DirectoryScan(List<VolumeName> names, List<VolumeName> lone, Set<String> 
             data.stream().filter(base -> indexes.contains(base + ".idx")).forEach(bases::add);
             data.removeAll(bases);
         }
-        // A data file with no more than a superblock comes from an interrupted creation.
+        // A data file that holds at most a superblock is left over from an interrupted creation.
         for (String base : List.copyOf(data)) {
             if (disk.size(dataDirectory.resolve(base + ".dat")) <= SUPERBLOCK_BYTES) data.remove(base);
         }

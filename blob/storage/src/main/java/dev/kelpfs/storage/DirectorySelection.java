@@ -8,14 +8,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The directory for a new volume, or the reason why it cannot be created. */
+/** The directory chosen for a new volume, or the reason the volume cannot be created. */
 sealed interface DirectorySelection {
     record In(DataDirectory directory) implements DirectorySelection {}
 
-    /** Files of a volume with its id exist already; the reason is for people. */
+    /** Files with this volume id already exist. The reason is human-readable. */
     record Taken(String reason) implements DirectorySelection {}
 
-    /** No directory has room for it; the detail names each directory and its reason. */
+    /** No directory has space for the volume. The detail gives the reason for each directory. */
     record None(String detail) implements DirectorySelection {}
 
     static DirectorySelection of(List<DataDirectory> directories, NewVolume request, long sizeLimitBytes, boolean reserving)
@@ -40,7 +40,11 @@ sealed interface DirectorySelection {
                 .orElseGet(() -> new None(String.join("; ", reasons)));
     }
 
-    /** @param removedVolumes volumes that are removed to make room for the new one */
+    /**
+     * Returns why a directory cannot take a new volume, or empty if it can.
+     *
+     * @param removedVolumes number of volumes being removed to make space for the new one
+     */
     static Optional<String> refusalReason(DataDirectory directory, DiskType type, int removedVolumes, long sizeLimitBytes,
             boolean reserving) {
         DataDirectoryOptions options = directory.options();

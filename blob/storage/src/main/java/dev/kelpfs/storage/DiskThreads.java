@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The platform threads that may block on one disk. The number of threads and the queue in front of them are bounded;
- * when both are full, more work is refused with {@link RejectedExecutionException}. Idle threads end.
+ * A pool of platform threads that may block on one disk. Both the pool and its queue are bounded; when both are full,
+ * new tasks are rejected with {@link RejectedExecutionException}. Idle threads time out.
  */
 final class DiskThreads implements Executor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskThreads.class);
@@ -39,9 +39,9 @@ final class DiskThreads implements Executor, AutoCloseable {
     }
 
     /**
-     * Runs the work for each item, several at a time, and returns when all is done. The caller takes part, and does all
-     * of it if no other thread is available. If the work throws for one item, the others are still processed; the first
-     * exception is thrown at the end.
+     * Processes the items in parallel and returns when all are done. The calling thread participates, and does all the
+     * work if no other thread is available. If one item fails, the others are still processed and the first exception
+     * is thrown at the end.
      */
     <T> void forEach(Collection<T> items, Consumer<T> work) {
         ParallelWork<T> shared = new ParallelWork<>(items, work);
@@ -55,7 +55,7 @@ final class DiskThreads implements Executor, AutoCloseable {
         shared.await();
     }
 
-    /** Accepts no more work and waits for the work under way. */
+    /** Stops accepting tasks and waits for those in progress. */
     @Override
     public void close() {
         pool.shutdown();

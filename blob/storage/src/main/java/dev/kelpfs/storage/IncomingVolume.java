@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A copy of a volume that is being received from another server. Its files are written to {@link #files} and are not
- * served before {@link Store#accept}. Closing it removes them unless they were accepted. Used by one thread.
+ * A volume replica being received from another server. Its files are written to {@link #files} and are not served until
+ * {@link Store#accept} is called. Closing it deletes the files unless they were accepted. Not thread-safe.
  */
 public final class IncomingVolume implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(IncomingVolume.class);
@@ -19,7 +19,7 @@ public final class IncomingVolume implements AutoCloseable {
     private final Store store;
     private final DataDirectory directory;
     private final IncomingFiles incoming;
-    /** The volume, or its collection, was deleted meanwhile. */
+    /** True if the volume or its collection was deleted during the transfer. */
     private volatile boolean deleted;
 
     IncomingVolume(Store store, DataDirectory directory, IncomingFiles incoming) {
@@ -28,7 +28,7 @@ public final class IncomingVolume implements AutoCloseable {
         this.incoming = incoming;
     }
 
-    /** Where to write its files. */
+    /** Returns the staging paths to write the files to. */
     public VolumeFiles files() {
         return incoming.staged();
     }
@@ -37,7 +37,10 @@ public final class IncomingVolume implements AutoCloseable {
         return files().name().id();
     }
 
-    /** Opens the files before they are accepted, to check them. The caller unmounts the volume before accepting it. */
+    /**
+     * Opens the files for verification before they are accepted. The caller must unmount the volume before accepting
+     * it.
+     */
     public Volume open() throws IOException {
         return VolumeOpener.open(directory.context(), files()).orElseThrow(() -> new IOException(files().dat() + " is missing"));
     }

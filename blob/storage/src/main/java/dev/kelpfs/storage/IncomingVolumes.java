@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The copies that a store is receiving, and the directories that they go to. Guarded by the store. */
+/** The replicas that a store is receiving, and their target directories. Guarded by the store's monitor. */
 final class IncomingVolumes {
     private final Store store;
     private final List<DataDirectory> directories;
@@ -31,7 +31,7 @@ final class IncomingVolumes {
         return incoming.containsKey(id);
     }
 
-    /** Notes that volumes were deleted, so that copies that are being received do not bring them back. */
+    /** Records that volumes were deleted, so that in-flight copies do not resurrect them. */
     void deleted(Predicate<VolumeName> filter) {
         incoming.values().stream().filter(volume -> filter.test(volume.files().name())).forEach(IncomingVolume::deleted);
     }
@@ -59,7 +59,7 @@ final class IncomingVolumes {
                     refusal.ifPresent(reason -> reasons.add(directory.options().path() + reason));
                     return refusal.isEmpty();
                 })
-                // Prefers the directory that has the volume already, so that it is replaced atomically.
+                // Prefer the directory that already has the volume, so that it is replaced atomically.
                 .min(Comparator.comparing((DataDirectory directory) -> !directory.volumes().containsKey(name.id()))
                         .thenComparingInt(directory -> directory.volumes().size()
                                 - directory.effectiveMaxVolumes(sizeLimitBytes, reserving)));
@@ -81,7 +81,7 @@ final class IncomingVolumes {
                 .or(() -> directory.lowSpaceReason(bytes));
     }
 
-    /** Replaces the files of the old copy, whose volume must be unmounted by now. */
+    /** Replaces the files of the old replica, which must already be unmounted. */
     void install(IncomingVolume volume) throws IOException {
         volume.install();
         for (DataDirectory directory : directories) {
@@ -92,7 +92,11 @@ final class IncomingVolumes {
         }
     }
 
-    /** @throws IOException if the volume was deleted while its copy was received */
+    /**
+     * Checks that a received volume can still be installed.
+     *
+     * @throws IOException if the volume was deleted during the transfer
+     */
     void check(IncomingVolume volume) throws IOException {
         if (incoming.get(volume.id()) != volume) throw new IllegalStateException("the transfer of volume " + volume.id() + " has already ended");
         if (volume.isDeleted()) throw new IOException("volume " + volume.id() + " was deleted during the transfer");

@@ -3,7 +3,7 @@ package dev.kelpfs.storage;
 import dev.kelpfs.disk.DiskSpace;
 
 /**
- * How much of a disk must stay free: a share in percent or a number of bytes.
+ * The minimum free space on a disk, as a percentage or in bytes.
  *
  * @param percent 0 to 100; used if {@code bytes} is 0
  * @param bytes 0, or more than 100
@@ -17,14 +17,14 @@ public record MinFreeSpace(double percent, long bytes) {
         if (bytes < 0) throw new IllegalArgumentException("size must not be negative, got " + bytes);
     }
 
-    /** True if less than this is free. */
+    /** Returns whether free space is below this minimum. */
     public boolean isViolatedBy(DiskSpace space) {
         return bytes > 0 ? space.freeBytes() < bytes : space.freePercent() < percent;
     }
 
     /**
-     * How many bytes must be free before a disk that had too little counts as having enough: a tenth more than the minimum. At the minimum
-     * itself, volumes would go back and forth between read-only and writable. Never more than half way from the minimum to an empty disk.
+     * Returns the free bytes at which a low disk recovers: 10% above the minimum, but at most halfway between the
+     * minimum and the disk's capacity. This hysteresis keeps volumes from flapping between read-only and writable.
      */
     public long enoughAgainBytes(long totalBytes) {
         long minimum = bytes > 0 ? bytes : (long) Math.ceil(totalBytes / 100.0 * percent);

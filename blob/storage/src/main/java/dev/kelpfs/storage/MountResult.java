@@ -2,15 +2,15 @@ package dev.kelpfs.storage;
 
 import dev.kelpfs.storage.volume.Volume;
 
-/** Outcomes of mounting a volume whose files are on disk. */
+/** The result of mounting a volume from its files on disk. */
 public sealed interface MountResult {
     record Mounted(Volume volume) implements MountResult {}
 
     record AlreadyMounted(Volume volume) implements MountResult {}
 
-    /** No directory has files of this volume. */
+    /** No directory has files for this volume. */
     record NotFound() implements MountResult {}
 
-    /** There are files, but their format or state is not served. */
+    /** The files exist but cannot be served because of their format or state. */
     record Refused(String reason) implements MountResult {}
 }

@@ -8,13 +8,13 @@ import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.storage.files.VolumeName;
 
 /**
- * Parameters of a volume to create.
+ * Parameters for a new volume.
  *
- * @param reserveBytes space to reserve for its data file; 0 for none
+ * @param reserveBytes space to preallocate for the data file; 0 for none
  */
 public record NewVolume(
         VolumeId id, CollectionName collection, ReplicaPlacement placement, Ttl ttl, DiskType diskType, long reserveBytes) {
-    /** The base name of its files. */
+    /** Returns the base name of the volume's files. */
     VolumeName name() {
         return new VolumeName(collection, id);
     }

@@ -5,22 +5,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
 
-/** Runs work on several items at a time, each on a thread of its own. */
+/** Processes items in parallel, with one thread per item. */
 final class ParallelTasks {
     private ParallelTasks() {}
 
-    /** The work on one item. */
+    /** Processes one item. */
     @FunctionalInterface
     interface Work<T> {
         void on(T item) throws IOException;
     }
 
     /**
-     * Runs the work on all items and waits until it is done. If no thread can be started for an item, the calling
-     * thread does its work.
+     * Processes all items and waits for completion. If a thread cannot be started for an item, the calling thread
+     * processes it.
      *
-     * @throws IOException if the work threw it, or this thread was interrupted while it waited. Other exceptions of the
-     *     work are thrown as they are: the first, with all others suppressed in it
+     * @throws IOException if the work threw it or this thread was interrupted while waiting. Unchecked exceptions are
+     *     rethrown as is: the first one, with the rest added as suppressed
      */
     static <T> void run(List<T> items, ThreadFactory threads, Work<T> work) throws IOException {
         List<Throwable> failures = new ArrayList<>();

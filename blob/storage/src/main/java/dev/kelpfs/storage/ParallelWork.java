@@ -7,13 +7,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work on several items that any number of threads share. A thread that comes when all items are taken has nothing to
- * do.
+ * A batch of items that any number of threads can process cooperatively. A thread that arrives after all items are
+ * claimed has nothing to do.
  */
 final class ParallelWork<T> {
     private final Consumer<T> work;
 
-    /** Guarded by this, like all fields below. */
+    /** Guarded by {@code this}, as are all fields below. */
     @GuardedBy("this")
     private final Iterator<T> remaining;
     @GuardedBy("this")
@@ -26,7 +26,7 @@ final class ParallelWork<T> {
         this.work = work;
     }
 
-    /** Processes one item after another until all are taken. Throws nothing: see {@link #await}. */
+    /** Processes items until all have been claimed. Never throws; see {@link #await}. */
     void processItems() {
         while (true) {
             T item;
@@ -53,7 +53,7 @@ final class ParallelWork<T> {
         notifyAll();
     }
 
-    /** Waits until no thread is working any more. Call it after {@link #processItems}. Throws what the work threw. */
+    /** Waits until all threads have finished, then rethrows any failure. Call after {@link #processItems}. */
     synchronized void await() {
         boolean interrupted = false;
         while (running > 0) {

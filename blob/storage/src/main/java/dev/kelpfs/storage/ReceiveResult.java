@@ -1,13 +1,13 @@
 package dev.kelpfs.storage;
 
-/** Outcomes of preparing to receive a copy from another server. */
+/** The result of preparing to receive a replica from another server. */
 public sealed interface ReceiveResult {
-    /** The copy can be received; the caller closes it. */
+    /** The transfer can proceed. The caller must close the volume. */
     record Receiving(IncomingVolume volume) implements ReceiveResult {}
 
-    /** Files of this id exist and are not served, or another copy of the volume is being received already. */
+    /** Unserved files with this id exist, or another copy of the volume is already being received. */
     record Taken(String reason) implements ReceiveResult {}
 
-    /** No directory has room for it; the detail names each directory and its reason. */
+    /** No directory has space for the volume. The detail gives the reason for each directory. */
     record NoRoom(String detail) implements ReceiveResult {}
 }

@@ -35,19 +35,19 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.NOPLogger;
 
 /**
- * All volumes of one server, in one or more data directories. Any thread may call any method; {@link #volume} and
- * {@link #report} do not block on a disk, the others may.
+ * All volumes of one server, across one or more data directories. Thread-safe. {@link #volume} and {@link #report}
+ * never block on disk I/O; other methods may.
  *
- * <p>If two directories hold a volume of the same id, the one in the first directory is served; unmounting and deleting
- * act on both.
+ * <p>If two directories hold a volume with the same id, the one in the first directory is served; unmount and delete
+ * apply to both.
  *
  * <p>Source: docs/protocol/disk-format.md, Data directories.
  */
 public final class Store implements AutoCloseable {
-    /** Size at which masters stop assigning files to a volume, unless they announce another limit. */
+    /** The size at which masters stop assigning files to a volume, unless they announce a different limit. */
     public static final long DEFAULT_VOLUME_SIZE_LIMIT_BYTES = 30_720L << 20;
 
-    /** Masters list further ones as missing, until an operator says that they are gone. */
+    /** Masters list any further deleted volumes as missing until an operator confirms that they are gone. */
     private static final int MAX_REMEMBERED_DELETIONS = 100_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(Store.class);
@@ -56,10 +56,10 @@ public final class Store implements AutoCloseable {
     private final StoreEnvironment environment;
     private final List<DataDirectory> directories;
 
-    /** The served volume by id. Changed under this, read by any thread. */
+    /** Served volumes by id. Modified only while holding {@code this}; readable by any thread. */
     private final ConcurrentHashMap<VolumeId, Volume> serving = new ConcurrentHashMap<>();
 
-    /** Volumes that were unmounted on request; their files exist. */
+    /** Volumes that were unmounted on request and whose files still exist. */
     private final Set<VolumeId> unmounted = ConcurrentHashMap.newKeySet();
     private final Set<VolumeId> deleted = ConcurrentHashMap.newKeySet();
 
@@ -81,17 +81,20 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Locks the directories and mounts the volumes in them. A volume that cannot be mounted is named in the report; the
-     * others are mounted all the same.
+     * Locks the directories and mounts their volumes. A volume that fails to mount is listed in the report and does not
+     * affect the others.
      *
-     * @throws LockHeldException if another process keeps a directory locked for longer than the wait
-     * @throws IOException if a directory is missing or cannot be used
+     * @throws LockHeldException if another process holds a directory lock beyond the configured wait
+     * @throws IOException if a directory is missing or unusable
      */
     public static Store open(StoreOptions options, StoreEnvironment environment) throws IOException {
         return open(options, environment, LOG);
     }
 
-    /** The same without lines in the log about its volumes, for a store that users do not know of. */
+    /**
+     * Like {@link #open(StoreOptions, StoreEnvironment)}, but without volume log messages, for internal stores that
+     * users do not see.
+     */
     public static Store openUnlogged(StoreOptions options, StoreEnvironment environment) throws IOException {
         return open(options, environment, NOPLogger.NOP_LOGGER);
     }
@@ -133,25 +136,26 @@ public final class Store implements AutoCloseable {
         log.info("mounted {} volumes from {} directories", serving.size(), directories.size());
     }
 
-    /** The volume of this id, if it is mounted. */
+    /** Returns the volume with this id, if it is mounted. */
     public Optional<Volume> volume(VolumeId id) {
         return Optional.ofNullable(serving.get(id));
     }
 
-    /** The shards of erasure-coded volumes on the same disks. */
+    /** Returns the store for erasure-coded shards on the same disks. */
     public EcStore shards() {
         return shards;
     }
 
-    /** All mounted volumes, in no order. */
+    /** Returns all mounted volumes, in no particular order. */
     public List<Volume> volumes() {
         return List.copyOf(serving.values());
     }
 
     /**
-     * The path of a file of a volume, mounted or not; if several directories have it, that in the last one.
+     * Returns the path of one of a volume's files, whether or not it is mounted. If several directories have the file,
+     * the last one wins.
      *
-     * @param suffix of its name, with the dot
+     * @param suffix the file extension, including the dot
      */
     public Optional<Path> file(VolumeName name, String suffix) {
         Path found = null;
@@ -165,13 +169,13 @@ public final class Store implements AutoCloseable {
         return Optional.ofNullable(found);
     }
 
-    /** The bounded pool of platform threads for work that may block on the disk of this volume. */
+    /** Returns the bounded pool of platform threads for work that may block on this volume's disk. */
     public Executor diskExecutor(Volume volume) {
         return directoryOf(volume).threads();
     }
 
     /**
-     * Takes over the volume size limit that the master announced. It is used for automatic volume limits and for
+     * Sets the volume size limit announced by the master, which is used for automatic volume count limits and for
      * expiry.
      */
     public void volumeSizeLimit(long bytes, boolean reserving) {
@@ -182,10 +186,10 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Creates a volume. Of the directories with the requested disk type and enough room, it takes the one with the
-     * fewest volumes. If an unmounted volume of that name exists, its files are opened with their content.
+     * Creates a volume in the directory with the fewest volumes among those with the requested disk type and enough
+     * space. If an unmounted volume with that name exists, it is opened with its contents intact.
      *
-     * @throws IOException if the disk failed
+     * @throws IOException on a disk error
      */
     public synchronized AllocateResult allocate(NewVolume request) throws IOException {
         Volume mounted = serving.get(request.id());
@@ -213,7 +217,7 @@ public final class Store implements AutoCloseable {
     /**
      * Mounts a volume whose files are in one of the directories.
      *
-     * @throws IOException if the disk failed
+     * @throws IOException on a disk error
      */
     public synchronized MountResult mount(VolumeId id) throws IOException {
         Volume mounted = serving.get(id);
@@ -236,10 +240,10 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Changes the replica placement of a mounted volume. It is unmounted for a moment.
+     * Changes a mounted volume's replica placement, briefly unmounting it.
      *
-     * @return false if no such volume is mounted
-     * @throws IOException if the disk failed; a volume that is mounted then has its old placement
+     * @return false if the volume is not mounted
+     * @throws IOException on a disk error; if the volume is still mounted, it has its old placement
      */
     public synchronized boolean configure(VolumeId id, ReplicaPlacement placement) throws IOException {
         Volume volume = serving.get(id);
@@ -255,11 +259,11 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Moves the index of a mounted volume to the index directory, if there is one and the index lies beside the data. The volume is
-     * unmounted meanwhile.
+     * Moves a mounted volume's index to the index directory, if one is configured and the index is next to the data.
+     * The volume is unmounted during the move.
      *
-     * @return false if no such volume is mounted
-     * @throws IOException if the disk failed; the volume is mounted with its old index then
+     * @return false if the volume is not mounted
+     * @throws IOException on a disk error; the volume is then remounted with its old index
      */
     public synchronized boolean moveIndex(VolumeId id) throws IOException {
         Volume volume = serving.get(id);
@@ -277,21 +281,21 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Prepares to receive a copy of a volume from another server. If the volume exists here already, it stays readable
-     * meanwhile but takes no writes.
+     * Prepares to receive a replica from another server. If the volume already exists here, it stays readable but
+     * rejects writes during the transfer.
      *
      * @param bytes total size of its files
-     * @throws IOException if the disk failed
+     * @throws IOException on a disk error
      */
     public synchronized ReceiveResult receive(VolumeName name, DiskType type, long bytes) throws IOException {
         return incoming.receive(name, type, bytes, sizeLimitBytes, reserving);
     }
 
     /**
-     * Serves a copy that was received completely, in place of the old one if there is one.
+     * Starts serving a fully received replica, replacing the old one if present.
      *
-     * @throws IOException if the volume was deleted meanwhile, or the disk failed; the old copy is served again if it
-     *     still exists
+     * @throws IOException if the volume was deleted during the transfer or on a disk error; the old replica is served
+     *     again if it still exists
      */
     public synchronized Volume accept(IncomingVolume volume) throws IOException {
         incoming.check(volume);
@@ -310,10 +314,10 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Unmounts a volume, durably; its files stay.
+     * Syncs and unmounts a volume, keeping its files.
      *
-     * @return false if no such volume is mounted
-     * @throws IOException if its last writes could not be made durable; it is unmounted all the same
+     * @return false if the volume is not mounted
+     * @throws IOException if its last writes could not be synced; it is unmounted regardless
      */
     public synchronized boolean unmount(VolumeId id) throws IOException {
         boolean found = false;
@@ -330,10 +334,10 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Unmounts a volume and removes its files.
+     * Unmounts a volume and deletes its files.
      *
-     * @param onlyEmpty refuses to delete a volume that has needles
-     * @throws IOException if the disk failed; files that are left are not mounted
+     * @param onlyEmpty if true, a volume that has needles is not deleted
+     * @throws IOException on a disk error; any remaining files are not mounted
      */
     public synchronized DeleteVolumeResult delete(VolumeId id, boolean onlyEmpty) throws IOException {
         Volume mounted = serving.get(id);
@@ -357,7 +361,7 @@ public final class Store implements AutoCloseable {
         return new DeleteVolumeResult.Deleted();
     }
 
-    /** Deletes all volumes of a collection; returns their ids. */
+    /** Deletes all volumes of a collection and returns their ids. */
     public synchronized List<VolumeId> deleteCollection(CollectionName collection) throws IOException {
         incoming.deleted(name -> name.collection().equals(collection));
         List<VolumeId> deleted = new ArrayList<>();
@@ -369,19 +373,23 @@ public final class Store implements AutoCloseable {
         return deleted;
     }
 
-    /** @param action called by any thread when a disk becomes low on space, and when it has enough again */
+    /**
+     * Sets the free space listener.
+     *
+     * @param action called on any thread when a disk runs low on space and when it recovers
+     */
     public void onSpaceChange(Runnable action) {
         for (DataDirectory directory : directories) directory.onSpaceChange(action);
     }
 
-    /** Checks the free space of every directory. Call it once a minute. */
+    /** Checks the free space of every directory. Call once a minute. */
     public void checkSpace() {
         for (DataDirectory directory : directories) directory.checkSpace();
     }
 
     /**
-     * Checks that the open files still are in their directories. Those that are not can be read, and are not reported any more, so that
-     * other copies are made. Call it every few seconds.
+     * Checks that the open files still exist in their directories. Volumes whose files have disappeared remain readable
+     * but are no longer reported, so that they get re-replicated. Call every few seconds.
      *
      * @return true if more files have disappeared
      */
@@ -391,14 +399,14 @@ public final class Store implements AutoCloseable {
         return changed;
     }
 
-    /** Deletes volumes that expired long enough ago, erasure-coded ones too; returns their ids. */
+    /** Deletes regular and erasure-coded volumes that expired long enough ago, and returns their ids. */
     public synchronized List<VolumeId> deleteExpired() throws IOException {
         long now = environment.clock().instant().getEpochSecond();
         List<VolumeId> deleted = new ArrayList<>();
         for (Volume volume : volumes()) {
             Predicate<VolumeNumbers> over = numbers -> isExpired(volume, numbers, now)
                     && VolumeExpiry.isDeletable(volume.ttl(), numbers, now);
-            // Checked again when writing is no longer possible: a file that was just stored postpones the expiry.
+            // Checked again once writes are blocked, since a newly stored file postpones the expiry.
             if (!over.test(volume.numbers()) || !volume.unmountIf(over)) continue;
             log.info("{} has expired (TTL {})", volume, volume.ttl());
             delete(volume.id(), false);
@@ -412,7 +420,7 @@ public final class Store implements AutoCloseable {
         return VolumeExpiry.isExpired(volume.ttl(), numbers, sizeLimitKnown ? sizeLimitBytes : 0, nowEpochSeconds);
     }
 
-    /** All that a heartbeat or a status page needs. Does not access the disk. */
+    /** Returns everything that a heartbeat or status page needs. Does not access the disk. */
     public StoreReport report() {
         long now = environment.clock().instant().getEpochSecond();
         Map<VolumeId, VolumeReport> announced = new TreeMap<>();
@@ -444,13 +452,15 @@ public final class Store implements AutoCloseable {
                 List.copyOf(announced.values()), expired, withheld, List.copyOf(taken), gone, disks, coded, maxKey);
     }
 
-    /** Slots that the shards of a directory take: one for each set of shards that holds as much data as a volume. */
+    /**
+     * Returns the slots occupied by a directory's shards: one per set of shards that holds as much data as a volume.
+     */
     private static int shardSlots(List<EcShardReport> shards, int diskId) {
         int count = shards.stream().filter(report -> report.diskId() == diskId).mapToInt(report -> report.shardBytes().size()).sum();
         return Math.ceilDiv(count, ShardRatio.DEFAULT.data());
     }
 
-    /** What a server reports about one of its volumes. */
+    /** Returns the report for one volume. */
     public VolumeReport report(Volume volume) {
         DataDirectory directory = directoryOf(volume);
         VolumeNumbers numbers = volume.numbers();
@@ -467,7 +477,7 @@ public final class Store implements AutoCloseable {
         throw new IllegalArgumentException(volume + " does not belong to this store");
     }
 
-    /** Unmounts all volumes, durably, and releases the directories. */
+    /** Syncs and unmounts all volumes, then releases the directories. */
     @Override
     public synchronized void close() throws IOException {
         serving.clear();

@@ -6,10 +6,10 @@ import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 
 /**
- * The external services that a store uses.
+ * A store's external dependencies.
  *
- * @param clock wall time, for what is stored and reported
- * @param ticker monotonic time, for waits
- * @param random safe for use by several threads
+ * @param clock wall-clock time, for stored and reported timestamps
+ * @param ticker monotonic time, for timeouts
+ * @param random must be thread-safe
  */
 public record StoreEnvironment(Disk disk, InstantSource clock, Ticker ticker, RandomGenerator random) {}

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Settings of a store.
+ * Store settings.
  *
- * @param directories at least one; the position is the disk id
- * @param indexDirectory directory of the index files; empty = beside the data
- * @param threadsPerDisk most platform threads that block on one directory's disk at a time
- * @param queuePerDisk most tasks that wait for one of these threads; more are rejected
- * @param leastDurability the minimum durability of every write and deletion, whatever the request says
- * @param lockWait how long to wait for another process that is releasing a directory
+ * @param directories at least one; a directory's index is its disk id
+ * @param indexDirectory the directory for index files; empty to keep them next to the data
+ * @param threadsPerDisk maximum number of platform threads blocked on one directory's disk
+ * @param queuePerDisk maximum number of tasks waiting for those threads; further tasks are rejected
+ * @param minDurability the minimum durability of every write and deletion, regardless of the request
+ * @param lockWait how long to wait for another process to release a directory
  */
 public record StoreOptions(
         List<DataDirectoryOptions> directories,
@@ -34,7 +34,7 @@ public record StoreOptions(
         if (lockWait.isNegative()) throw new IllegalArgumentException("lock wait must not be negative, got " + lockWait);
     }
 
-    /** The default limits. */
+    /** Returns options with the default limits. */
     public static StoreOptions of(List<DataDirectoryOptions> directories) {
         return new StoreOptions(directories, Optional.empty(), DEFAULT_THREADS_PER_DISK, DEFAULT_QUEUE_PER_DISK,
                 Durability.PROCESS_DEATH, DEFAULT_LOCK_WAIT);

@@ -7,14 +7,13 @@ import java.util.List;
 /**
  * A snapshot of the store for heartbeats and status pages.
  *
- * @param volumes those to announce, by id
- * @param expired volumes past their time to live; no longer announced
- * @param withheld volumes that are not announced because their files are missing or their device fails
- * @param taken ids of volumes that are not served although files of them exist: the master must not assign these ids
- *     again
- * @param deleted ids of volumes that were deleted since the store was opened
- * @param shards of erasure-coded volumes, by volume and directory
- * @param maxKey largest key of all volumes, unsigned
+ * @param volumes the volumes to announce, sorted by id
+ * @param expired volumes past their TTL, which are no longer announced
+ * @param withheld volumes that are not announced because their files are missing or their device is failing
+ * @param taken ids of volumes whose files exist but are not served; the master must not reassign these ids
+ * @param deleted ids of volumes deleted since the store was opened
+ * @param shards EC shards, by volume and directory
+ * @param maxKey the largest key across all volumes, unsigned
  */
 public record StoreReport(
         List<VolumeReport> volumes, List<VolumeId> expired, List<VolumeId> withheld, List<VolumeId> taken,

@@ -7,14 +7,14 @@ import dev.kelpfs.core.Ttl;
 import dev.kelpfs.core.VolumeId;
 
 /**
- * What a server reports about one volume.
+ * A server's report on one volume.
  *
- * @param datBytes length of the data file, the reported size
- * @param indexedBytes sum of the body lengths of all stored needles, the size on the status page
- * @param version record version, 1 to 3
+ * @param datBytes length of the data file, reported as the volume size
+ * @param indexedBytes total body length of all stored needles, shown as the size on the status page
+ * @param version the record version, 1 to 3
  * @param modifiedEpochSeconds when the data file was last written
- * @param diskId position of its directory
- * @param readOnlyReason for people; empty for a writable volume
+ * @param diskId the index of its directory
+ * @param readOnlyReason human-readable; empty for a writable volume
  */
 public record VolumeReport(
         VolumeId id,

@@ -1,9 +1,9 @@
 /**
- * Volumes on this machine's disks. Start at {@link dev.kelpfs.storage.Store}, which opens the data directories and
- * returns {@link dev.kelpfs.storage.volume.Volume}s. Records are in {@code needle}, the index in {@code index};
- * {@code vacuum} and {@code scrub} work on volumes in use.
+ * Volume storage on local disks. Start at {@link dev.kelpfs.storage.Store}, which opens the data directories and
+ * returns {@link dev.kelpfs.storage.volume.Volume}s. Records are in {@code needle} and the index is in {@code index};
+ * {@code vacuum} and {@code scrub} operate on live volumes.
  *
- * <p>Uses no network, and only the clock and the file system that are passed in.
+ * <p>Does not use the network, and uses only the injected clock and file system.
  *
  * <p>Terms are explained in docs/glossary.md.
  */

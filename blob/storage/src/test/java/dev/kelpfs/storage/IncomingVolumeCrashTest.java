@@ -38,8 +38,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A server that receives a copy of a volume crashes at every call that changes or syncs something. Afterwards there is
- * either the old copy or the complete new one.
+ * Crashes a server that is receiving a volume at every mutating or syncing disk call. Afterwards it must have either
+ * the old replica or the complete new one.
  */
 class IncomingVolumeCrashTest {
     private static final Path DATA = Path.of("/data");
@@ -59,7 +59,7 @@ class IncomingVolumeCrashTest {
         return disk;
     }
 
-    /** A disk with a volume that has these keys. */
+    /** Returns a disk with a volume that contains the given keys. */
     private static MemoryDisk diskWith(long... keys) throws IOException {
         MemoryDisk disk = disk();
         try (Store store = open(disk)) {
@@ -85,7 +85,7 @@ class IncomingVolumeCrashTest {
         return files;
     }
 
-    /** @return true if the copy was accepted before the crash */
+    /** Receives a volume; returns whether it was accepted before the crash. */
     private static boolean receive(FaultyDisk disk, Map<String, byte[]> copy) {
         try (Store store = open(disk)) {
             VolumeName name = new VolumeName(CollectionName.DEFAULT, ID);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Parallel work when no threads can be started and when the work throws. */
+/** Tests parallel work when threads cannot be started and when a task throws. */
 @Timeout(60)
 class ParallelWorkTest {
     private static final List<Integer> ITEMS = IntStream.range(0, 20).boxed().toList();

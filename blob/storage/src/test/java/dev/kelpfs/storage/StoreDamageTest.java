@@ -37,8 +37,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests every truncation and every flipped bit of one volume's files: the other volumes of the store stay readable and
- * writable.
+ * Applies every truncation and bit flip to one volume's files, and verifies that the store's other volumes stay
+ * readable and writable.
  */
 class StoreDamageTest {
     private static final Path ONE = Path.of("/one");
@@ -112,7 +112,7 @@ class StoreDamageTest {
     }
 
     /**
-     * Stands for errors such as a lack of memory for the index; an OutOfMemoryError itself would stop the test
+     * Simulates errors such as running out of memory for the index; a real OutOfMemoryError would abort the test
      * framework.
      */
     @Test
@@ -163,7 +163,7 @@ class StoreDamageTest {
         }
     }
 
-    /** Checks that the other volume is unchanged, and that the damaged one is served or reported. */
+    /** Checks that the other volume is unchanged and that the corrupt one is either served or reported. */
     private static void assertServed(Store store, String description) throws IOException {
         Volume other = store.volume(OTHER).orElseThrow();
         assertThat(other.readOnly().reasons()).as(description).isEmpty();

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Several data directories, an index directory, and which files of them a volume has. */
+/** Tests how volume files are placed across multiple data directories and a separate index directory. */
 class StoreDirectoriesTest {
     private static final Path ONE = Path.of("/one");
     private static final Path TWO = Path.of("/two");
@@ -88,7 +88,7 @@ class StoreDirectoriesTest {
         return new NewVolume(new VolumeId(id), CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, type, 0);
     }
 
-    /** The free space may be above the minimum all the same, as with quotas. */
+    /** A write can run out of space even though free space is above the minimum, for example with quotas. */
     @Test
     void aDiskWithoutRoomForAWriteTakesNoMoreAndSaysSo() throws Exception {
         Store store = open(options(ONE));
@@ -189,7 +189,7 @@ class StoreDirectoriesTest {
     @Test
     void aNewVolumeGoesToADirectoryOfItsDiskType() throws IOException {
         Store store = open(options(ONE, DiskType.HDD, 8), options(TWO, SSD, 2), options(THREE, SSD, 2));
-        // The directory for hard disks is always the emptiest.
+        // The HDD directory is always the emptiest.
         for (int id = 1; id <= 4; id++) {
             Path expected = id % 2 == 1 ? TWO : THREE;
             assertThat(allocate(store, id, SSD).files().dataDirectory()).as("volume %d", id).isEqualTo(expected);
@@ -265,7 +265,7 @@ class StoreDirectoriesTest {
             VolumeReport report = store.report().volumes().getFirst();
             assertThat(report.readOnly()).isTrue();
             assertThat(report.readOnlyReason()).isEqualTo(reason);
-            // Other volumes of the directory are unchanged.
+            // Other volumes in the directory are unaffected.
             put(allocate(store, 2, DiskType.HDD), 22);
             store.delete(new VolumeId(2), false);
             store.close();

@@ -220,7 +220,7 @@ class StoreTest {
                 text -> assertThat(text).startsWith("6: ").contains("too short for a superblock"));
     }
 
-    /** The remaining files are needed: for a tiered volume they say where its data are. */
+    /** The remaining files are still needed: for a tiered volume, they record where its data is stored. */
     @Test
     void idsOfUnsupportedFilesAreNotReused() throws Exception {
         store.close();
@@ -334,7 +334,7 @@ class StoreTest {
         Volume volume = ((AllocateResult.Allocated) store.allocate(wanted(1, "", Ttl.parse("30m")))).volume();
         put(volume, 1);
         now.updateAndGet(instant -> instant.plus(Duration.ofMinutes(32)));
-        assertThat(store.report().volumes()).hasSize(1); // the master has not announced a size limit yet
+        assertThat(store.report().volumes()).hasSize(1); // The master has not announced a size limit yet.
         store.volumeSizeLimit(1_000_000, false);
         assertThat(store.report().volumes()).isEmpty();
         assertThat(store.report().expired()).containsExactly(new VolumeId(1));
@@ -403,7 +403,7 @@ class StoreTest {
                         }
                         case AppendResult other -> throw new AssertionError(other);
                     }
-                    // The disk must not be full before the other thread has had its turn on a busy machine.
+                    // On a busy machine, the disk must not fill up before the other thread gets to run.
                     if (key > 1000) Ticker.system().sleep(Duration.ofMillis(5));
                 }
             });

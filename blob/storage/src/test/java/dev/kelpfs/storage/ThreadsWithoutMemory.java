@@ -3,7 +3,7 @@ package dev.kelpfs.storage;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Starts a few threads; further ones fail as if the system had no more. */
+/** Starts a limited number of threads; further ones fail as if the system had run out of threads. */
 final class ThreadsWithoutMemory implements ThreadFactory {
     private final AtomicInteger left;
 

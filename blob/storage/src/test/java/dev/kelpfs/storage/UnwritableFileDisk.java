@@ -13,8 +13,10 @@ final class UnwritableFileDisk extends ForwardingDisk {
     private final boolean modeSaysSo;
 
     /**
-     * @param modeSaysSo true if the file's mode says so, but opening it works, as for a privileged process; false if the mode
-     *     does not say so and opening it fails, as on some network file systems
+     * Creates the disk.
+     *
+     * @param readOnlyMode true if the file's mode is read-only but opening it succeeds, as for a privileged process;
+     *     false if the mode is writable but opening it fails, as on some network file systems
      */
     UnwritableFileDisk(Disk delegate, Path unwritable, boolean modeSaysSo) {
         super(delegate);

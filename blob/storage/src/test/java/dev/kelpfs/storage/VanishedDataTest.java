@@ -35,7 +35,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The data file of a volume disappears while the server runs or before it starts; the other files still exist. */
+/**
+ * Tests a volume whose data file disappears while the server is running or before it starts; the other files remain.
+ */
 class VanishedDataTest {
     private static final Path DATA = Path.of("/one");
     private static final VolumeId ID = new VolumeId(1);
@@ -98,7 +100,10 @@ class VanishedDataTest {
         }
     }
 
-    /** As after somebody restored the file while the server runs: the server would go on with the old one, which has no name. */
+    /**
+     * For example, an operator restores the file while the server is running: the server would keep writing to the old,
+     * unlinked file.
+     */
     @Test
     void aDataFileWithAnotherInItsPlaceTakesNoWrites() throws Exception {
         disk.createDirectories(DATA);
@@ -117,7 +122,10 @@ class VanishedDataTest {
         }
     }
 
-    /** SeaweedFS stores it in the info file only. A master that reads 000 then would delete the other copies. */
+    /**
+     * SeaweedFS stores the replication only in the info file. If it fell back to 000, the master would delete the other
+     * replicas.
+     */
     @Test
     void theReplicationSurvivesTheLossOfTheInfoFile() throws Exception {
         disk.createDirectories(DATA);

@@ -5,14 +5,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * One directory with volumes.
+ * Settings for one data directory.
  *
- * @param path must exist, be a directory and be writable when the server starts
- * @param maxVolumes slots; 0 derives them from the free space and the master's volume size limit
- * @param tags reported to the master; the volume server does not use them
+ * @param path must be an existing, writable directory when the server starts
+ * @param maxVolumes the number of slots; 0 derives it from the free space and the master's volume size limit
+ * @param tags reported to the master; not used by the volume server itself
  */
 public record DataDirectorySettings(Path path, DiskType diskType, int maxVolumes, MinFree minFree, List<String> tags) {
-    /** Slots when none are configured. */
+    /** Default number of slots. */
     public static final int DEFAULT_MAX_VOLUMES = 8;
 
     public DataDirectorySettings {
@@ -31,7 +31,7 @@ public record DataDirectorySettings(Path path, DiskType diskType, int maxVolumes
     }
 
     /**
-     * Free space that the file system must keep. With less, the volumes in the directory become read-only.
+     * The minimum free space on the file system, below which the directory's volumes become read-only.
      *
      * @param percent percentage of the file system, 0 to 100; 0 if {@code bytes} is used
      * @param bytes 0 if {@code percent} is used

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The first step of an orderly stop: deregisters this server at the master, so that it assigns no more files here, then
- * continues to serve for a moment, so that clients notice; not longer than requests come. Safe for all threads.
+ * The first step of a graceful shutdown. Deregisters this server from the master so that no more files are assigned to
+ * it, then briefly keeps serving, as long as requests arrive, so that clients can notice. Thread-safe.
  */
 final class Deregistration implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Deregistration.class);
@@ -24,12 +24,14 @@ final class Deregistration implements AutoCloseable {
     private final AtomicBoolean left = new AtomicBoolean();
     /** Whether a master was connected when the server deregistered. */
     private volatile boolean wasRegistered;
-    /** When it deregistered: other servers of the process may have stopped since. */
+    /** When the server deregistered. Other servers in the process may have stopped since. */
     private volatile long leftNanos;
 
     /**
-     * @param pause longest time between deregistering and the stop; skipped if no master was connected
-     * @param requests number of requests so far
+     * Creates the shutdown step.
+     *
+     * @param drainTimeout maximum time between deregistering and stopping; skipped if no master was connected
+     * @param requests supplies the number of requests so far
      */
     Deregistration(MasterConnection master, Duration pause, LongSupplier requests, Ticker ticker) {
         this.master = master;
@@ -38,7 +40,7 @@ final class Deregistration implements AutoCloseable {
         this.ticker = ticker;
     }
 
-    /** Deregisters at the master. Later calls do nothing. */
+    /** Deregisters from the master. Idempotent. */
     void leave() {
         if (!left.compareAndSet(false, true)) return;
         wasRegistered = master.master().isPresent();
@@ -57,7 +59,7 @@ final class Deregistration implements AutoCloseable {
         }
     }
 
-    /** Deregisters if that was not done yet, and waits. */
+    /** Deregisters if necessary, then waits for requests to drain. */
     @Override
     public void close() {
         leave();

@@ -10,15 +10,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Background work on the data directories, in a thread of its own: deletes expired volumes and notices removed
- * files within one heartbeat interval; once a minute, checks the free space, has full disks vacuumed, and checks whether volumes are
- * missing.
+ * Background maintenance of the data directories, on a dedicated thread. Deletes expired volumes and detects removed
+ * files within one heartbeat interval. Also periodically checks the free space, vacuums full disks (once a minute) and
+ * checks for missing volumes.
  */
 final class DiskMaintenance implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskMaintenance.class);
     private static final Duration PERIOD = Duration.ofSeconds(5);
     private static final int PERIODS_PER_VACUUM = 12;
-    /** The masters notice missing volumes some seconds after the server connected. */
+    /** The masters detect missing volumes a few seconds after the server connects. */
     private static final int FIRST_SEARCH = 2;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
@@ -27,9 +27,9 @@ final class DiskMaintenance implements AutoCloseable {
     private final MissingVolumes missing;
     private final FullDiskVacuum fullDisks;
     private final PeriodicTask task;
-    /** Of the task alone, like the next. */
+    /** Confined to the task's thread, as is the next field. */
     private int period;
-    /** Its own thread, because a vacuum can take hours. Also used after the end of the task. */
+    /** A separate thread, because a vacuum can take hours. Also accessed after the task has ended. */
     private Optional<Thread> vacuuming = Optional.empty();
 
     private DiskMaintenance(
@@ -42,7 +42,11 @@ final class DiskMaintenance implements AutoCloseable {
                 ticker, PERIOD, this::check).withoutInterrupts();
     }
 
-    /** @param volumesChanged called after volumes were deleted */
+    /**
+     * Starts the maintenance task.
+     *
+     * @param volumesChanged called after volumes have been deleted
+     */
     static DiskMaintenance start(
             Store store, Runnable volumesChanged, MissingVolumes missing, FullDiskVacuum fullDisks, Ticker ticker) {
         DiskMaintenance housekeeping = new DiskMaintenance(store, volumesChanged, missing, fullDisks, ticker);
@@ -71,12 +75,13 @@ final class DiskMaintenance implements AutoCloseable {
 
     private void checkVolumes() {
         try {
-            // Every time: in a minute, fast clients fill what must stay free, and a vacuum needs it to free the rest.
+            // Check on every run: within a minute, fast clients could use up the reserved space that a vacuum needs to
+            // reclaim the rest.
             store.checkSpace();
             boolean changed = store.checkPresence();
             if (!store.deleteExpired().isEmpty() || changed) volumesChanged.run();
         } catch (IOException | RuntimeException failed) {
-            // The other checks must not wait for this one.
+            // A failure here must not hold up the other checks.
             LOG.error("periodic disk check failed", failed);
         }
     }

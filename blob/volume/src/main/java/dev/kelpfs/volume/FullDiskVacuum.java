@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives a full disk the space of deleted files back. Masters only vacuum volumes that take writes, because others may be under way to
- * another server; on a full disk none does, so it would stay full whatever is deleted.
+ * Reclaims the space of deleted files on a full disk. Masters vacuum only writable volumes, because read-only ones may
+ * be in transit to another server. A full disk has no writable volumes, so it would otherwise stay full no matter what
+ * is deleted.
  */
 final class FullDiskVacuum {
     private static final Logger LOG = LoggerFactory.getLogger(FullDiskVacuum.class);
@@ -30,7 +31,11 @@ final class FullDiskVacuum {
     private final Vacuum vacuum;
     private final CompactOptions options;
 
-    /** @param bytesPerSecond limit on the read rate; 0 for none */
+    /**
+     * Creates the vacuum.
+     *
+     * @param bytesPerSecond the read rate limit; 0 for none
+     */
     FullDiskVacuum(Store store, long bytesPerSecond, Ticker ticker) {
         this.store = store;
         this.vacuum = new Vacuum(ticker, Sleeper.sleeping());
@@ -41,7 +46,11 @@ final class FullDiskVacuum {
         return store.volumes().stream().anyMatch(FullDiskVacuum::waitsForRoom);
     }
 
-    /** Vacuums one volume after the other; those that need the least room come first. @param stopping true ends it soon */
+    /**
+     * Vacuums the volumes one at a time, starting with those that need the least free space.
+     *
+     * @param stopping polled to detect shutdown
+     */
     void run(BooleanSupplier stopping) {
         List<Volume> waiting = store.volumes().stream().filter(FullDiskVacuum::waitsForRoom)
                 .sorted(Comparator.comparingDouble(volume -> volume.numbers().datBytes() * (1 - volume.numbers().garbageRatio()))).toList();

@@ -3,21 +3,21 @@ package dev.kelpfs.volume;
 import java.time.Duration;
 
 /**
- * Resource limits of one volume server.
+ * Resource limits for a volume server.
  *
- * @param fileBytes largest upload
- * @param concurrentUploadBytes total {@code Content-Length} of running uploads above which new ones wait; 0 for no
+ * @param fileBytes maximum upload size
+ * @param concurrentUploadBytes total {@code Content-Length} of in-flight uploads above which new ones wait; 0 for no
  *     limit
- * @param concurrentDownloadBytes total bytes of running downloads above which new ones wait; 0 for no limit
- * @param uploadWait how long an upload waits for that limit before it is refused with 429
- * @param downloadWait the same for downloads; a read that waits for image memory is refused with 503
- * @param idle a connection without traffic for this long is closed
- * @param bodyMemoryBytes memory for the bodies of all running uploads; above it uploads wait, then get 503
- * @param pictureMemoryBytes heap for all images that are being transformed or sent
- * @param manifestMemoryBytes heap for the manifests of all chunked files that are being sent; above it reads get 503
- * @param vacuumBytesPerSecond read rate of one vacuum; 0 for no limit
- * @param scrubBytesPerSecond read rate of a scrub; 0 for no limit
- * @param backgroundScrubBytesPerSecond rate at which all volumes are read from time to time; 0 to leave it out
+ * @param concurrentDownloadBytes total size of in-flight downloads above which new ones wait; 0 for no limit
+ * @param uploadWait how long an upload waits on that limit before it is rejected with 429
+ * @param downloadWait the equivalent for downloads; a read that times out waiting for image memory is rejected with 503
+ * @param idle idle timeout for connections
+ * @param bodyMemoryBytes memory for the bodies of all in-flight uploads; beyond it, uploads wait and then get 503
+ * @param imageMemoryBytes heap for all images being transformed or sent
+ * @param manifestMemoryBytes heap for the manifests of all chunked files being sent; beyond it, reads get 503
+ * @param vacuumBytesPerSecond read rate limit per vacuum; 0 for no limit
+ * @param scrubBytesPerSecond read rate limit per scrub; 0 for no limit
+ * @param backgroundScrubBytesPerSecond read rate of the periodic background scrub; 0 disables it
  */
 public record Limits(
         long fileBytes, long concurrentUploadBytes, long concurrentDownloadBytes, Duration uploadWait, Duration downloadWait,
@@ -25,7 +25,7 @@ public record Limits(
         long scrubBytesPerSecond, long backgroundScrubBytesPerSecond) {
     private static final long MIB = 1 << 20;
     private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
-    /** Images may use 1/4 of the heap, and manifests the fraction below. */
+    /** Images may use a quarter of the heap, and manifests an eighth. */
     private static final int IMAGE_HEAP_FRACTION = 4;
     private static final int MANIFEST_HEAP_FRACTION = 8;
 
@@ -33,7 +33,7 @@ public record Limits(
             256 * MIB, 0, 0, Duration.ofSeconds(60), Duration.ofSeconds(60), Duration.ofSeconds(30), 256 * MIB,
             HEAP_BYTES / IMAGE_HEAP_FRACTION, HEAP_BYTES / MANIFEST_HEAP_FRACTION, 0, 0, 5 * MIB);
 
-    /** The length of a record's body, which includes the metadata, is a signed 32-bit number on disk. */
+    /** A record's body length, which includes the metadata, is stored as a signed 32-bit number. */
     private static final long MAX_FILE_BYTES = Integer.MAX_VALUE - MIB;
 
     public Limits {

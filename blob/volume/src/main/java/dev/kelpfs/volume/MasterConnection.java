@@ -10,15 +10,18 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The connection of this server to its master: the heartbeat, or nothing for a server without masters. Safe for all threads. */
+/**
+ * This server's connection to its master. Wraps the heartbeat, and does nothing for a server without masters.
+ * Thread-safe.
+ */
 final class MasterConnection implements HeartbeatUpdates, HeartbeatEvents {
     private final Store store;
     private final VolumeMetrics metrics;
 
-    /** Written once, when the ports are bound that the heartbeat reports. */
+    /** Written once, after the ports that the heartbeat reports have been bound. */
     private volatile @Nullable HeartbeatLoop heartbeat;
 
-    /** Called when a master has accepted this server. Written once, before the heartbeat starts. */
+    /** Called when a master accepts this server. Written once, before the heartbeat starts. */
     private volatile Runnable onAccepted = () -> { };
 
     private volatile String self = "";
@@ -29,7 +32,11 @@ final class MasterConnection implements HeartbeatUpdates, HeartbeatEvents {
         this.metrics = metrics;
     }
 
-    /** @param ownAddress {@code host:port} under which the master lists this server */
+    /**
+     * Sets the heartbeat loop.
+     *
+     * @param ownAddress the {@code host:port} under which the master lists this server
+     */
     void setHeartbeat(String ownAddress, HeartbeatLoop loop) {
         self = ownAddress;
         heartbeat = loop;
@@ -44,12 +51,15 @@ final class MasterConnection implements HeartbeatUpdates, HeartbeatEvents {
         onAccepted.run();
     }
 
-    /** {@code host:port} under which the master lists this server; empty before the heartbeat starts. */
+    /**
+     * Returns the {@code host:port} under which the master lists this server, or an empty string before the heartbeat
+     * starts.
+     */
     String self() {
         return self;
     }
 
-    /** The same as an address; empty before the heartbeat starts. */
+    /** Returns {@link #self()} as an address, or empty before the heartbeat starts. */
     Optional<ServerAddress> address() {
         String own = self;
         return own.isEmpty() ? Optional.empty() : Optional.of(ServerAddress.parse(own));
@@ -61,7 +71,7 @@ final class MasterConnection implements HeartbeatUpdates, HeartbeatEvents {
         if (loop != null) loop.volumesChanged();
     }
 
-    /** Deregisters at the master; later calls do nothing. */
+    /** Deregisters from the master. Idempotent. */
     @Override
     public void leave() {
         leaving = true;
@@ -69,30 +79,36 @@ final class MasterConnection implements HeartbeatUpdates, HeartbeatEvents {
         if (loop != null) loop.close();
     }
 
-    /** True once the server has started to deregister. */
+    /** Returns whether the server has started to deregister. */
     boolean isLeaving() {
         return leaving;
     }
 
-    /** All known masters, those of the command line first; none before the heartbeat starts. */
+    /** Returns all known masters, starting with those from the command line. Empty before the heartbeat starts. */
     List<ServerAddress> masters() {
         HeartbeatLoop loop = heartbeat;
         return loop == null ? List.of() : loop.masters();
     }
 
-    /** The known masters of this server's cluster, or of SeaweedFS; none before the heartbeat starts. */
+    /**
+     * Returns the known masters that belong to this server's cluster or run SeaweedFS. Empty before the heartbeat
+     * starts.
+     */
     List<ServerAddress> ownMasters() {
         HeartbeatLoop loop = heartbeat;
         return loop == null ? List.of() : loop.ownMasters();
     }
 
-    /** Why a leader of another cluster is refused at the moment, as text for administrators; empty if none is. */
+    /**
+     * Returns a message for administrators if a leader from another cluster is currently being rejected, otherwise an
+     * empty string.
+     */
     String refusal() {
         HeartbeatLoop loop = heartbeat;
         return loop == null ? "" : loop.refusal();
     }
 
-    /** The master at which this server is registered now. */
+    /** Returns the master with which this server is currently registered. */
     Optional<ServerAddress> master() {
         HeartbeatLoop loop = heartbeat;
         return loop == null ? Optional.empty() : loop.master();

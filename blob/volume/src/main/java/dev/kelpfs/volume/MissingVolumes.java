@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns in the log if the masters know volumes of this server that it does not have, as after a start without one of its disks.
- * Only masters remember them; those of SeaweedFS do not. For one thread.
+ * Logs a warning if the masters list volumes for this server that it does not have, as happens after starting without
+ * one of its disks. Only the masters remember such volumes, and SeaweedFS masters do not. Not thread-safe.
  */
 final class MissingVolumes {
     private static final Logger LOG = LoggerFactory.getLogger(MissingVolumes.class);
@@ -27,8 +27,10 @@ final class MissingVolumes {
     private String warned = "";
 
     /**
-     * @param master the master at which this server is registered
-     * @param self {@code host:port} under which the masters list this server
+     * Creates the check.
+     *
+     * @param master supplies the master with which this server is registered
+     * @param self supplies the {@code host:port} under which the masters list this server
      */
     MissingVolumes(Supplier<Optional<ServerAddress>> master, Supplier<String> self, RpcChannels channels) {
         this.master = master;
@@ -36,7 +38,7 @@ final class MissingVolumes {
         this.channels = channels;
     }
 
-    /** Asks the master, and logs what has changed since the last call. */
+    /** Queries the master and logs any change since the last call. */
     void check() {
         Optional<ServerAddress> leader = master.get();
         if (leader.isEmpty()) return;

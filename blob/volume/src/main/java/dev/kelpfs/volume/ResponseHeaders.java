@@ -13,8 +13,8 @@ import io.netty.util.AsciiString;
 import java.util.Set;
 
 /**
- * Adds the common headers to all responses, and counts them. Responses on the routes of files allow requests of any
- * origin (CORS).
+ * Adds the common headers to all responses and records response metrics. File routes allow requests from any origin
+ * (CORS).
  *
  * <p>Source: docs/protocol/volume-server.md, Common headers.
  */
@@ -32,7 +32,11 @@ final class ResponseHeaders implements ExchangeObserver {
     private final VolumeMetrics metrics;
     private final Set<String> otherPaths;
 
-    /** @param otherPaths paths that name no file */
+    /**
+     * Creates the observer.
+     *
+     * @param otherPaths paths that are not file routes
+     */
     ResponseHeaders(RequestIds ids, VolumeMetrics metrics, Set<String> otherPaths) {
         this.ids = ids;
         this.metrics = metrics;

@@ -3,13 +3,13 @@ package dev.kelpfs.volume;
 import dev.kelpfs.core.PublicUrl;
 
 /**
- * How a volume server describes itself to masters and clients, in addition to its address.
+ * The identity that a volume server presents to masters and clients, in addition to its address.
  *
- * @param nodeId lasting name of the node; empty takes {@code ip:port}
- * @param publicUrl address for clients, see {@link PublicUrl}; empty takes {@code ip:publicPort}
+ * @param nodeId a stable node name; defaults to {@code ip:port} if empty
+ * @param publicUrl the address for clients (see {@link PublicUrl}); defaults to {@code ip:publicPort} if empty
  */
 public record ServerIdentity(String nodeId, String publicUrl, String dataCenter, String rack) {
-    /** Identified by its address, in the default data center and rack. */
+    /** The default identity: the server's address, in the default data center and rack. */
     public static final ServerIdentity NONE = new ServerIdentity("", "", "", "");
 
     public ServerIdentity {

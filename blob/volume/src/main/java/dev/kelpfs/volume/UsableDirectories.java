@@ -8,8 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leaves out data directories that cannot be used, as after the failure of a disk, so that the volumes on the others are served. The master
- * misses the volumes of such a directory and says so. At the first start all must be usable, because a wrong name is more likely then.
+ * Filters out unusable data directories, such as after a disk failure, so that the volumes in the others are still
+ * served. The master reports the skipped directory's volumes as missing. On the first start all directories must be
+ * usable, because a typo is then the more likely cause.
  */
 final class UsableDirectories {
     private static final Logger LOG = LoggerFactory.getLogger(UsableDirectories.class);

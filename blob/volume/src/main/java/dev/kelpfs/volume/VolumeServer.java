@@ -5,25 +5,25 @@ import dev.kelpfs.serving.ServerEnvironment;
 import java.io.IOException;
 
 /**
- * Starts volume servers. A server handles reads and writes from the start, whether or not a master responds. It reports
- * problems in health checks and status, and does not stop because of them.
+ * Starts volume servers. A server handles reads and writes immediately, whether or not a master responds. It reports
+ * problems through health checks and status rather than stopping.
  */
 public final class VolumeServer {
-    /** The read-only port, for {@link Server#port}. */
+    /** The name of the read-only port, for {@link Server#port}. */
     public static final String PUBLIC_PORT = "public";
 
     private VolumeServer() {}
 
     /**
-     * Opens the directories and listens. When this returns, every mounted volume is served; the master gets the list as
-     * soon as it responds.
+     * Opens the directories and starts listening. When this returns, every mounted volume is being served; the master
+     * receives the volume list as soon as it responds.
      *
-     * <p>{@link Server#leave} deregisters the server at the master, {@link Server#reload} mounts volumes whose files
+     * <p>{@link Server#leave} deregisters the server from the master, {@link Server#reload} mounts volumes whose files
      * were added to the directories, and {@link Server#close} syncs and closes the volumes.
      *
-     * @throws IOException if no directory can be used, or one of them cannot at the first start, or an address cannot be bound; nothing is
-     *     left running then
-     * @throws IllegalArgumentException if a setting cannot be read, for example an entry of the white list
+     * @throws IOException if no directory is usable, any directory is unusable on the first start, or an address cannot
+     *     be bound; nothing is left running
+     * @throws IllegalArgumentException if a setting is invalid, such as a white list entry
      */
     public static Server start(VolumeServerConfig config, ServerEnvironment environment) throws IOException {
         return Server.start("volume server", config.server(), environment, server -> new VolumeServerParts(config, server).start());

@@ -12,20 +12,20 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The settings of a volume server. Immutable; the constructor refuses settings that cannot work. Source:
- * docs/protocol/command-line.md, weed volume.
+ * Volume server settings. Immutable; the constructor rejects invalid settings. Source: docs/protocol/command-line.md,
+ * weed volume.
  *
- * @param publicPort a second HTTP port that serves reads only, in plain text; 0 for any free one, empty for none
- * @param masters masters to register at, in the order they are tried; empty for a server without masters
- * @param directories data directories, at least one; their order gives the disk ids
- * @param indexDirectory a separate directory for index files, for all data directories
- * @param readMode how reads of volumes on other servers are answered
- * @param statusPage whether the status page is shown although writes need a token
- * @param preStop time between deregistering at the master and the stop, so that clients notice; skipped if no master
- *     was connected
- * @param rotatesUploads whether JPEG uploads are rotated as their EXIF orientation says
+ * @param publicPort a second, plaintext HTTP port that serves only reads; 0 for an ephemeral port, empty for none
+ * @param masters the masters to register with, in the order they are tried; empty for a standalone server
+ * @param directories the data directories, at least one; their order determines the disk ids
+ * @param indexDirectory a separate directory for the index files of all data directories
+ * @param readMode how to handle reads of volumes on other servers
+ * @param statusPage whether to show the status page even though writes require a token
+ * @param preStop the time between deregistering from the master and stopping, so that clients can notice; skipped if no
+ *     master was connected
+ * @param rotatesUploads whether JPEG uploads are rotated according to their EXIF orientation
  * @param syncsAlways whether every write and deletion is synced before it is acknowledged
- * @param warmsUp whether it sends requests to itself at first, so that those of users find compiled code
+ * @param warmsUp whether the server sends itself requests at startup to warm up the JIT compiler
  */
 public record VolumeServerConfig(
         ServerSettings server,
@@ -52,7 +52,10 @@ public record VolumeServerConfig(
         if (preStop.isNegative()) throw new IllegalArgumentException("preStop must not be negative, got " + preStop);
     }
 
-    /** The defaults of {@code weed volume} without its warm-up: port 8080 and 18080, at most 256 MiB a file, no other limits, no keys. */
+    /**
+     * Returns the {@code weed volume} defaults without warm-up: ports 8080 and 18080, a 256 MiB file size limit, no
+     * other limits and no keys.
+     */
     public static VolumeServerConfig defaults(String ip, List<DataDirectorySettings> directories) {
         return new VolumeServerConfig(
                 new ServerSettings(ip, Listeners.on(ip, DEFAULT_PORT)), OptionalInt.empty(), ServerIdentity.NONE,
@@ -86,7 +89,7 @@ public record VolumeServerConfig(
                 syncsAlways, warmsUp);
     }
 
-    /** Sets the same number for each data directory. */
+    /** Returns a copy with the same volume limit for every data directory. */
     public VolumeServerConfig withMaxVolumes(int value) {
         return withDirectories(directories.stream().map(each -> each.withMaxVolumes(value)).toList());
     }

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The keys of {@code volume.toml}, and of a volume server in {@code security.toml}. Source: docs/protocol/configuration.md,
- * Keys.
+ * The configuration keys in {@code volume.toml} and the volume server's keys in {@code security.toml}. Source:
+ * docs/protocol/configuration.md, Keys.
  */
 public final class VolumeServerKeys {
     private static final Set<String> VOLUME = Set.of("volume");
@@ -27,7 +27,7 @@ public final class VolumeServerKeys {
 
     private VolumeServerKeys() {}
 
-    /** Returns the settings with the values of the configuration applied. */
+    /** Returns the settings with the configured values applied. */
     public static VolumeServerConfig apply(Configuration configuration, VolumeServerConfig config) throws ConfigurationException {
         return config.withStatusPage(configuration.flag("access.ui", config.statusPage()));
     }

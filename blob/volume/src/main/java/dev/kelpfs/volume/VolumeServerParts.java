@@ -79,7 +79,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates and connects the components of one volume server. Used by the thread that starts the server. */
+/** Creates and wires the components of a volume server. Confined to the thread that starts the server. */
 final class VolumeServerParts {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeServerParts.class);
 
@@ -114,7 +114,7 @@ final class VolumeServerParts {
         store.onSpaceChange(master::volumesChanged);
     }
 
-    /** Creates the other components, binds the ports, and starts the heartbeat. */
+    /** Creates the remaining components, binds the ports and starts the heartbeat. */
     void start() throws IOException {
         server.addPart(DiskMaintenance.start(
                 store, master::volumesChanged, new MissingVolumes(master::master, master::self, server.channels()),
@@ -153,7 +153,7 @@ final class VolumeServerParts {
                 config.directories().stream().map(DataDirectorySettings::path).toList(), config.masters());
     }
 
-    /** Mounts volumes whose files were added, and reports them to the master. */
+    /** Mounts newly added volumes and reports them to the master. */
     private void loadNew() {
         try {
             store.loadNew();
@@ -209,8 +209,8 @@ final class VolumeServerParts {
     }
 
     /**
-     * Replication and proxied reads have a client each: slow readers hold connections for long, and writes must not
-     * wait for them.
+     * Replication and proxied reads use separate clients, because slow readers hold connections for a long time and
+     * must not delay writes.
      */
     private PeerClient peerClient() {
         return server.addPart(new PeerClient(
@@ -281,7 +281,11 @@ final class VolumeServerParts {
         return HttpServer.startLocal(environment.http(), http(options, unseen, StatusRoutes.paths()), adminRoutes(files), socket);
     }
 
-    /** @param otherPaths paths that name no file */
+    /**
+     * Applies the volume server's HTTP options.
+     *
+     * @param otherPaths paths that are not file routes
+     */
     private HttpServerOptions http(HttpServerOptions options, VolumeMetrics metrics, Set<String> otherPaths) {
         return options.withTimeouts(HttpTimeouts.defaults().withIdle(config.limits().idle()))
                 .withErrors(new FileErrors())

@@ -25,25 +25,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the JVM compile the code of small uploads and reads before users need it: after the start, the server sends such requests to itself.
- * They take the way of all others, from a socket to the files, but to a volume, a socket and metrics of their own. The files of that volume
- * lose their names as soon as they are open, are never synced, and are gone with it.
+ * Warms up the JIT compiler for small uploads and reads by having the server send itself such requests after startup.
+ * They follow the normal request path from socket to files, but use a separate volume, socket and metrics. That
+ * volume's files are unlinked as soon as they are open, are never synced, and disappear with it.
  *
- * <p>It ends as soon as users send requests: these have compiled what they need, and no more, while the compiler would be busy with uploads
- * for a server that is only read. Safe for all threads.
+ * <p>The warm-up stops as soon as real traffic arrives, since that compiles exactly what it needs; otherwise the
+ * compiler could be busy with uploads on a server that only serves reads. Thread-safe.
  */
 final class WarmUp implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
     private static final VolumeId VOLUME = new VolumeId(1);
     private static final String DIRECTORY = ".warm-up";
-    /** Lets the server register at its master before. */
+    /** Gives the server time to register with its master first. */
     private static final long DELAY_MILLIS = 100;
-    /** Enough for the compilers, as the start-up cache tells them what is called often. */
+    /** Enough for the JIT compilers, since the startup cache tells them which methods are hot. */
     private static final int ROUNDS = 2_400 / WarmUpClient.CONNECTIONS;
     private static final int ROUNDS_BETWEEN_CHECKS = 10;
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
-    /** Some may be checks of the server's health. */
+    /** Number of requests to ignore, since some may be health checks. */
     private static final int FEW_REQUESTS = 20;
 
     private final StoreEnvironment environment;
@@ -52,20 +52,30 @@ final class WarmUp implements AutoCloseable {
     private final CountDownLatch closing = new CountDownLatch(1);
     private @Nullable Thread thread;
 
-    /** Serves another store on a Unix socket, as the server serves its own, but counts nothing and lets everybody in who can connect. */
+    /**
+     * Serves a scratch store on a Unix socket in the same way as the real one, but without metrics or authentication.
+     */
     @FunctionalInterface
     interface Port {
         HttpServer open(Store store, Path socket) throws IOException;
     }
 
-    /** @param requestsOfUsers how many were answered so far */
+    /**
+     * Creates the warm-up.
+     *
+     * @param userRequests supplies the number of user requests served so far
+     */
     WarmUp(StoreEnvironment environment, LongSupplier requestsOfUsers, Port port) {
         this.environment = environment;
         this.requestsOfUsers = requestsOfUsers;
         this.port = port;
     }
 
-    /** Starts it, once, and returns. @param data a directory with room for some megabytes */
+    /**
+     * Starts the warm-up in the background. Call only once.
+     *
+     * @param data a directory with a few megabytes of free space
+     */
     synchronized void start(Path data) {
         thread = Thread.ofPlatform().name("kelp-warm-up").daemon().start(() -> {
             try {
@@ -80,7 +90,7 @@ final class WarmUp implements AutoCloseable {
 
     private void run(Path directory) throws IOException {
         Disk disk = environment.disk();
-        // One that was killed may have left it.
+        // A killed process may have left the directory behind.
         disk.deleteTree(directory);
         disk.createPrivateDirectory(directory);
         try (Store store = Store.openUnlogged(StoreOptions.of(List.of(DataDirectoryOptions.of(directory))), environment)) {
@@ -89,7 +99,7 @@ final class WarmUp implements AutoCloseable {
             try {
                 serve(store, directory);
             } finally {
-                // Without a sync, unlike the end of the store.
+                // Unmount without syncing, which closing the store would do.
                 volume.unmount(false);
             }
         } finally {
@@ -101,7 +111,8 @@ final class WarmUp implements AutoCloseable {
         Path socket = directory.resolve("socket");
         try (HttpServer _ = port.open(store, socket); WarmUpClient client = new WarmUpClient(socket, VOLUME)) {
             client.send(1);
-            // All connections are there, and nobody else gets one. Nothing is left behind, however this process ends.
+            // All connections are open, so unlink everything: no other client can connect, and nothing is left behind
+            // however the process exits.
             environment.disk().deleteTree(directory);
             long start = environment.ticker().nanos();
             while (client.rounds() < ROUNDS && closing.getCount() > 0 && !isInUse()
@@ -115,7 +126,7 @@ final class WarmUp implements AutoCloseable {
         return requestsOfUsers.getAsLong() > FEW_REQUESTS;
     }
 
-    /** Stops it and waits for that. */
+    /** Stops the warm-up and waits for it to finish. */
     @Override
     public void close() {
         closing.countDown();

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Sends the requests of a {@link WarmUp}. In each round every connection stores a file of 1 KiB and reads it back; half of them send forms.
- * For one thread, except for {@link #close}.
+ * Sends the requests for a {@link WarmUp}. In each round, every connection uploads a 1 KiB file and reads it back; half
+ * of them use multipart forms. Not thread-safe, except for {@link #close}.
  */
 final class WarmUpClient implements AutoCloseable {
     static final int CONNECTIONS = 8;
@@ -38,10 +38,10 @@ final class WarmUpClient implements AutoCloseable {
     private final ByteBuffer answer = ByteBuffer.allocateDirect(ANSWER_BYTES);
     private int rounds;
 
-    /** Connects. */
+    /** Opens the connections. */
     WarmUpClient(Path socket, VolumeId volume) throws IOException {
         this.volume = volume;
-        // Does not shrink, so that it is not compressed.
+        // Random content is incompressible, so it is stored uncompressed.
         String content = latin(new Random(1));
         this.raw = upload("application/octet-stream", content);
         this.form = upload("multipart/form-data; boundary=" + BOUNDARY, FORM_START + content + FORM_END);
@@ -59,17 +59,21 @@ final class WarmUpClient implements AutoCloseable {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    /** An upload from its headers on. */
+    /** Builds an upload's content headers and body. */
     private static byte[] upload(String type, String body) {
         return ("Content-Type: " + type + "\r\nContent-Length: " + body.length() + "\r\n\r\n" + body).getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Rounds so far. */
+    /** Returns the number of completed rounds. */
     int rounds() {
         return rounds;
     }
 
-    /** @throws IOException if a request was refused, or the server has closed the connections */
+    /**
+     * Runs more rounds.
+     *
+     * @throws IOException if a request was rejected or the server closed the connections
+     */
     void send(int moreRounds) throws IOException {
         for (int i = 0; i < moreRounds; i++) {
             for (int at = 0; at < CONNECTIONS; at++) request(at, "POST", at % 2 == 0 ? form : raw);
@@ -88,7 +92,10 @@ final class WarmUpClient implements AutoCloseable {
         while (request.hasRemaining()) connections.get(at).write(request);
     }
 
-    /** Answers are small enough to come as one. If one does not, its rest is taken for the next, which does no harm here. */
+    /**
+     * Responses are small enough to arrive in one read. If one does not, its remainder is mistaken for the next
+     * response, which is harmless here.
+     */
     private void awaitResponses() throws IOException {
         for (SocketChannel connection : connections) {
             answer.clear();

@@ -4,9 +4,9 @@ import dev.kelpfs.core.Ticker;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Real time that a test can set forward; whoever sleeps in it wakes up then. Safe for all threads. */
+/** A real-time ticker that a test can advance, which wakes sleeping threads. Thread-safe. */
 final class AdvancedTicker implements Ticker {
-    /** Guarded by this. */
+    /** Guarded by {@code this}. */
     private long aheadNanos;
 
     @Override

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Small files on a disk of which nothing is in memory, so that no event loop gets what it asks for. */
+/** Tests small-file reads with a cold page cache, where every non-blocking read on an event loop misses. */
 @ExtendWith(TestDirectories.class)
 class ColdReadTest {
     private static final int FILES = 200;
@@ -55,7 +55,7 @@ class ColdReadTest {
         server.close();
     }
 
-    /** Reads of data wait until the test says so. */
+    /** A file whose data reads block until the test releases them. */
     private final class ColdFile extends ForwardingFile {
         ColdFile(DiskFile below) {
             super(below);
@@ -148,7 +148,7 @@ class ColdReadTest {
         open.countDown();
 
         assertThat(server.get(path(0)).body()).isEqualTo(content(0));
-        // Closing waits for readers that still hold the volume's files, and tests look for lost buffers.
+        // Closing waits for readers that still hold the volume's files, and leak detection catches unreleased buffers.
         assertThat(server.delete(path(0)).statusCode()).isEqualTo(202);
     }
 

@@ -19,7 +19,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** Volumes written by SeaweedFS, read through Kelp: status, length, content and headers are what it answered itself. */
+/**
+ * Reads volumes written by SeaweedFS through Kelp and checks that status, length, content and headers match the
+ * responses recorded from SeaweedFS.
+ */
 @ExtendWith(TestDirectories.class)
 class FixturesTest {
     private static final String ROOT = "/fixtures/storage/";
@@ -46,7 +49,7 @@ class FixturesTest {
         String what = file.path("what").asString() + " " + path;
         HttpResponse<byte[]> plain = server.get(path);
         softly.assertThat(plain.statusCode()).as(what).isEqualTo(file.path("status").asInt());
-        // Kelp says why there is no file; SeaweedFS's answer is empty.
+        // Kelp explains why the file was not found, whereas SeaweedFS returns an empty body.
         if (plain.statusCode() != 200) return;
         softly.assertThat(plain.body().length).as(what).isEqualTo(file.path("size").asInt());
         softly.assertThat(md5(plain.body())).as(what).isEqualTo(file.path("md5").asString());

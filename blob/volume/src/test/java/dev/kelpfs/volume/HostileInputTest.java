@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is sent to do harm: a clear answer, and what was stored before is still there. */
+/** Tests that malicious input gets a clear error response and leaves existing data intact. */
 @ExtendWith(TestDirectories.class)
 class HostileInputTest {
     private static final String KEPT = "/3,01637037d6";
@@ -48,7 +48,7 @@ class HostileInputTest {
 
     @Test
     void aGzipBombIsNotInflatedToItsEnd() throws Exception {
-        // One member holds 64 MiB; 70 of them are more than 4 GiB in 4.5 MB.
+        // Each gzip member inflates to 64 MiB, so 70 of them pack more than 4 GiB into 4.5 MB.
         ByteArrayOutputStream member = new ByteArrayOutputStream();
         try (GZIPOutputStream out = new GZIPOutputStream(member)) {
             byte[] zeros = new byte[1 << 20];

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Others in the process of a volume server see the same files as its clients, under the same rules. */
+/** Tests that in-process callers see the same files as the volume server's network clients, under the same rules. */
 @ExtendWith(TestDirectories.class)
 class InProcessFilesTest {
     private static final FileId ID = FileId.parse("3,01637037d6");
@@ -115,7 +115,7 @@ class InProcessFilesTest {
         assertThat(files.delete(ID)).isFalse();
     }
 
-    /** Callers ask the cluster then; they got an exception that none of them expects. */
+    /** An empty result makes callers fall back to the cluster. Previously they got an unexpected exception. */
     @Test
     void aServerWithTooManyDownloadsServesNoMore(TestDirectory directory) throws Exception {
         Limits usual = Limits.DEFAULT;

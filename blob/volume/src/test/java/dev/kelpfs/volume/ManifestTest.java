@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files that consist of chunks, on one server and on two. */
+/** Tests chunked files on one server and across two. */
 @ExtendWith(TestDirectories.class)
 class ManifestTest {
     private static final String WHOLE = "/3,10637037d6";
@@ -49,7 +49,7 @@ class ManifestTest {
         server.close();
     }
 
-    /** The content in three chunks, the last of them compressed by the server as it is text. */
+    /** Uploads the content as three chunks. The last one is text, so the server compresses it. */
     private static byte[] uploadChunks(RunningServer target) throws Exception {
         byte[] content = CONTENT.clone();
         Arrays.fill(content, FIRST + SECOND, content.length, (byte) 'x');
@@ -73,7 +73,7 @@ class ManifestTest {
         return "{\"name\":\"n.bin\",\"chunks\":[" + String.join(",", chunks) + "]}";
     }
 
-    /** As a server of SeaweedFS has stored it, which checks nothing. */
+    /** Stores a manifest without validation, as a SeaweedFS server would. */
     private void putUnchecked(String path, String json) throws Exception {
         byte[] content = json.getBytes(StandardCharsets.UTF_8);
         assertThat(server.put(path + "?cm=true&type=replicate", content, "Content-Type", "application/json").statusCode()).isEqualTo(201);

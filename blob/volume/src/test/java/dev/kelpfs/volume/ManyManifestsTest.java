@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Clients that read files of many chunks slowly. */
+/** Tests clients that slowly read files with many chunks. */
 @ExtendWith(TestDirectories.class)
 class ManyManifestsTest {
     private static final int CHUNK_BYTES = 3_000_000;

@@ -25,13 +25,13 @@ import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** More pictures at once than there is memory for. */
+/** Tests more concurrent image requests than fit in the image memory budget. */
 @ExtendWith(TestDirectories.class)
 class ManyPicturesTest {
     private static final String FILE = "/3,01637037d6";
     private static final int WIDTH = 2000;
     private static final int HEIGHT = 1500;
-    /** All but the first column: a large result, as noise cannot be compressed. */
+    /** Crops off only the first column. The result is large because noise is incompressible. */
     private static final String LARGE = FILE + ".png?crop_x1=1&crop_x2=" + WIDTH + "&crop_y2=" + HEIGHT;
     private static final String SMALL = FILE + ".png?width=20";
 

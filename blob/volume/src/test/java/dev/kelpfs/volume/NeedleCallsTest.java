@@ -28,11 +28,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Records read from one volume by their place and written to another, as tools do that repair copies. */
+/** Tests reading raw records by offset from one volume and writing them to another, as replica repair tools do. */
 @ExtendWith(TestDirectories.class)
 class NeedleCallsTest {
     private static final String FILE = "/3,01637037d6";
-    /** More than is read at once, so that it goes in pieces. */
+    /** Larger than a single read, so that it is transferred in pieces. */
     private static final byte[] CONTENT = new Seed(7).bytes(1_500_000);
 
     private Path directory;
@@ -104,7 +104,11 @@ class NeedleCallsTest {
         assertThat(server.get("/4,2a637037d6").body()).as("under a different key").isEqualTo(CONTENT);
     }
 
-    /** Changes file 1 of volume 4, whose index had an entry. An empty record deletes it. @return whether it was changed */
+    /**
+     * Conditionally replaces file 1 of volume 4 if its index entry matches. An empty record deletes the file.
+     *
+     * @return whether the file was changed
+     */
     private boolean change(long expectedEntry, ByteString record, int size) {
         return server.volumes().changeRecord(RecordChange.newBuilder().setVolumeId(4).setKey(1).setExpectedEntry(expectedEntry)
                 .setRecord(record).setBodyBytes(size).build()).getChanged();
@@ -170,7 +174,10 @@ class NeedleCallsTest {
         assertThatThrownBy(() -> write(4, 1, size, blob)).hasMessageContaining("read-only");
     }
 
-    /** What an operator does when a scrub has found something: a good record from another copy over the damaged one. */
+    /**
+     * Follows the operator's procedure after a scrub finding: overwrite the corrupt record with a good one from another
+     * replica.
+     */
     @Test
     void aDamagedRecordCanBeReplaced() throws Exception {
         int size = status(3, 1).getSize();

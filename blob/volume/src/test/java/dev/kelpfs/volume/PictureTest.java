@@ -32,12 +32,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pictures that are made smaller, cut or turned on their way. */
+/** Tests on-the-fly image resizing, cropping and rotation. */
 @ExtendWith(TestDirectories.class)
 class PictureTest {
     private static final String FILE = "/3,01637037d6";
 
-    /** One color of any size: the size stands in bytes 21 to 24. */
+    /** A single-color WebP image of any size. Bytes 21 to 24 hold the dimensions. */
     private static final byte[] WEBP =
             HexFormat.of().parseHex("524946461a000000574542505650384c0d0000002f00000010071011118888fe0700");
 
@@ -56,7 +56,7 @@ class PictureTest {
         server.close();
     }
 
-    /** The left half red, the right half blue. */
+    /** Returns an image with a red left half and a blue right half. */
     private static BufferedImage halves(int width, int height, int type) {
         BufferedImage picture = new BufferedImage(width, height, type);
         for (int y = 0; y < height; y++) {
@@ -204,7 +204,7 @@ class PictureTest {
         assertThat(server.get(FILE + ".png?width=20").body()).isEqualTo(cut);
     }
 
-    /** A small file that claims a giant picture costs nothing but an error; the file itself is still to be had. */
+    /** A small file that declares huge dimensions only causes an error, and the original can still be downloaded. */
     @ParameterizedTest
     @ValueSource(strings = {"png", "gif", "jpg", "webp"})
     void giantsAreRefusedBeforeTheyAreDecoded(String format) throws Exception {
@@ -253,7 +253,7 @@ class PictureTest {
         assertThat(server.get("/3,03637037d6").body()).as("not an image").containsExactly(1, 2);
     }
 
-    /** 80 x 40 pixels that are seen as 40 x 80, the left half, which is red, on top. */
+    /** The image is stored as 80 x 40 pixels and displayed as 40 x 80, with the red left half on top. */
     @ParameterizedTest
     @CsvSource({
         "width=20&height=40&mode=fit, 20x40, 2, 38", "width=20, 20x40, 2, 38", "crop_x1=0&crop_y1=30&crop_x2=40&crop_y2=80, 40x50, 2, 48",

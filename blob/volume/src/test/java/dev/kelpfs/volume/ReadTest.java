@@ -223,7 +223,7 @@ class ReadTest {
     @ValueSource(ints = {2_000, 70_000, 600_000, 3_000_000})
     void inflatesForClientsThatDoNotReadGzip(int bytes) throws Exception {
         byte[] plain = "a line of text that repeats\n".repeat(bytes / 28 + 1).getBytes(StandardCharsets.US_ASCII);
-        // Random bytes in front, so that the packed form is large too.
+        // Start with random bytes so that the compressed form is also large.
         System.arraycopy(Seed.announced("inflates").bytes(bytes / 2), 0, plain, 0, bytes / 2);
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (GZIPOutputStream out = new GZIPOutputStream(packed)) {

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Two volume servers that keep copies of the same volume, and a third that has none. */
+/** Tests two volume servers that hold replicas of the same volume, and a third that holds none. */
 @ExtendWith(TestDirectories.class)
 class ReplicationTest {
     private static final String FILE = "/3,01637037d6";
@@ -46,7 +46,7 @@ class ReplicationTest {
 
     private final ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
     private final RpcRuntime runtime = RpcRuntime.start(1, handlers);
-    /** Of the second server, which is away for a while. */
+    /** Reserves the second server's ports while it is down. */
     private final PortPair ports = PortPair.reserve();
     private TestDirectory directory;
     private FakeMaster master;
@@ -199,7 +199,7 @@ class ReplicationTest {
             {"Content-Type", "application/octet-stream", "Seaweed-Colour", "blue", "Seaweed-Two-Words", "a, b"},
             {"Content-Type", "image/png", "Content-Disposition", "inline; filename=\"caf\u00e9.png\""},
             {"Content-Type", "x/y", "Content-Encoding", "br", "Content-Language", "de"}};
-        // The first go as forms, until both servers have agreed on something shorter.
+        // The first writes are sent as forms, until the servers have negotiated the compact protocol.
         for (int i = 1; i <= 60; i++) {
             String query = i % 3 == 0 ? "?ttl=5d&ts=" + (1_700_000_000 + i) : "?ts=" + (1_700_000_000 + i);
             assertThat((i % 2 == 0 ? first : second).put(path(i) + query, new Seed(i).bytes(i * 40), heads[i % heads.length])
@@ -212,7 +212,7 @@ class ReplicationTest {
         assertThat(text(refused)).contains(second.address().http()).contains("volume 3 is read only");
     }
 
-    /** Its volumes never take anything on an event loop. */
+    /** A server that syncs every write never appends on an event loop. */
     @Test
     void aServerThatSyncsEveryWriteTakesCopiesToo() throws Exception {
         try (RunningServer syncing = RunningServer.start(Files.createDirectories(directory.resolve("syncing")), plain ->
@@ -294,7 +294,7 @@ class ReplicationTest {
         HttpResponse<byte[]> one = first.get(FILE);
         assertThat(headers(second.get(FILE))).isEqualTo(headers(one));
         assertThat(header(one, "Content-Type")).isEqualTo("c/d");
-        // The same data once more changes nothing anywhere.
+        // Uploading the same data again changes neither replica.
         long before = datBytes(first);
         assertThat(first.put(FILE, small, "Content-Type", "c/d").statusCode()).isEqualTo(204);
         assertThat(headers(second.get(FILE))).isEqualTo(headers(first.get(FILE)));
@@ -317,7 +317,7 @@ class ReplicationTest {
         assertThat(first.put(FILE, new byte[] {1}).statusCode()).as("the location is looked up again").isEqualTo(201);
     }
 
-    /** The volume asks for two copies, and the master knows one of them. */
+    /** The volume requires two replicas, but the master knows only one. */
     @Test
     void nothingIsWrittenWhereCopiesAreMissingThroughAThirdServerEither() throws Exception {
         master.everythingIsOn(first.address().http());

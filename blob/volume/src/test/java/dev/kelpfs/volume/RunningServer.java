@@ -45,9 +45,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
-/** A volume server on free loopback ports with a real store, and everything a test does to it from outside. */
+/** A volume server with a real store on ephemeral loopback ports, plus client methods for driving it from tests. */
 public final class RunningServer implements AutoCloseable {
-    /** Of a request: some have the server inflate gigabytes, beside other tests. */
+    /** Request timeout. Generous because some requests make the server inflate gigabytes while other tests run. */
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
     private final AtomicReference<Duration> clockAhead = new AtomicReference<>(Duration.ZERO);
@@ -74,7 +74,7 @@ public final class RunningServer implements AutoCloseable {
         channels = new RpcChannels(rpc, server.toOthers());
     }
 
-    /** Stands alone, without a master. */
+    /** Starts a standalone server without a master. */
     public static RunningServer start(Path directory) throws IOException {
         return start(directory, UnaryOperator.identity());
     }
@@ -99,27 +99,27 @@ public final class RunningServer implements AutoCloseable {
         return server;
     }
 
-    /** Sets the wall clock of the server ahead. */
+    /** Advances the server's wall clock. */
     public void advanceClock(Duration time) {
         clockAhead.updateAndGet(ahead -> ahead.plus(time));
     }
 
-    /** Sets the monotonic time of the server's parts ahead; that of its connections goes on as it does. */
+    /** Advances the monotonic clock of the server's components. Connection timers are unaffected. */
     public void advanceTicker(Duration time) {
         ticker.advance(time);
     }
 
-    /** Calls the administration of the server. */
+    /** Returns a stub for the server's admin service. */
     public VolumeServerGrpc.VolumeServerBlockingStub admin() {
         return VolumeServerGrpc.newBlockingStub(channels.to(server.address()));
     }
 
-    /** Calls the service by which replicas are made equal. */
+    /** Returns a stub for the replica reconciliation service. */
     VolumesGrpc.VolumesBlockingStub volumes() {
         return VolumesGrpc.newBlockingStub(channels.to(server.address()));
     }
 
-    /** Sends a file to the server by ReceiveFile. */
+    /** Uploads a file to the server with the ReceiveFile RPC. */
     public ReceiveFileResponse sendFile(ReceiveFileInfo info, byte[] content) {
         CompletableFuture<ReceiveFileResponse> response = new CompletableFuture<>();
         StreamObserver<ReceiveFileRequest> call = VolumeServerGrpc.newStub(channels.to(server.address()))
@@ -136,7 +136,7 @@ public final class RunningServer implements AutoCloseable {
 
             @Override
             public void onCompleted() {
-                // The message has come.
+                // onNext has already delivered the response.
             }
         });
         call.onNext(ReceiveFileRequest.newBuilder().setInfo(info).build());
@@ -145,7 +145,7 @@ public final class RunningServer implements AutoCloseable {
         return response.orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
-    /** What one volume of the server holds. */
+    /** Returns the digest of one of the server's volumes. */
     public VolumeDigestMessage digests(int volume) {
         return VolumesGrpc.newBlockingStub(channels.to(server.address()))
                 .digests(VolumeDigestsRequest.newBuilder().addVolumeIds(volume).build()).getVolumes(0);
@@ -172,7 +172,7 @@ public final class RunningServer implements AutoCloseable {
         return send("DELETE", path, new byte[0], headers);
     }
 
-    /** A form with one part, as uploaders send it. */
+    /** Posts a single-part form, as upload clients do. */
     public HttpResponse<byte[]> postForm(String path, String partHeaders, byte[] data, String... headers)
             throws IOException, InterruptedException {
         String[] all = new String[headers.length + 2];
@@ -204,19 +204,19 @@ public final class RunningServer implements AutoCloseable {
         return client.send(request.build(), BodyHandlers.ofByteArray());
     }
 
-    /** Sends a body in chunks, so that its length is not known ahead. */
+    /** Sends a body with chunked transfer encoding, so that its length is not known in advance. */
     public HttpResponse<byte[]> putChunked(String path, InputStream body) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.address().httpPort() + path))
                 .timeout(LIMIT).PUT(BodyPublishers.ofInputStream(() -> body)).build();
         return client.send(request, BodyHandlers.ofByteArray());
     }
 
-    /** Sends bytes as they are and reads until the server closes. */
+    /** Sends raw bytes and reads until the server closes the connection. */
     public String raw(String request) throws IOException {
         return raw(request, false);
     }
 
-    /** The same, with the client's side closed behind the bytes. */
+    /** Like {@link #raw(String)}, but half-closes the connection after sending. */
     public String rawCut(String request) throws IOException {
         return raw(request, true);
     }

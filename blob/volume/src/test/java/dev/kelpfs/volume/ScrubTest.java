@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A server that is asked to look through its volumes. What a scrub finds is shown in the storage engine's tests. */
+/** Tests the scrub RPCs of a volume server. The storage engine's tests cover what a scrub detects. */
 @ExtendWith(TestDirectories.class)
 class ScrubTest {
     private static final int FILES = 3;
@@ -108,7 +108,7 @@ class ScrubTest {
         assertThat(isReadOnly(5)).isFalse();
     }
 
-    /** The check that a server makes by itself, about once a week. */
+    /** Covers the background scrub, which runs about once a week. */
     @Test
     void damageIsFoundWithoutBeingAsked() throws Exception {
         server.close();
@@ -118,10 +118,11 @@ class ScrubTest {
         Await.until("the corrupt volume is counted", LIMIT, () -> damagedVolumesFound() >= 1);
         damage("5.dat", 30);
         server.advanceTicker(Duration.ofDays(8));
-        // The first check may still be under way, and count volume 5, too. Volume 4 is counted once in each of two checks.
+        // The first scrub may still be running and count volume 5 too. Volume 4 is counted once by each of the two
+        // scrubs.
         Duration[] passed = {Duration.ZERO};
         Await.until("both are counted a week later", LIMIT, () -> {
-            // A third check, after another week, would count volume 4 again, and hide that volume 5 is left out.
+            // A third scrub, another week later, would count volume 4 again and mask a missed volume 5.
             if (passed[0].toDays() < 5) {
                 server.advanceTicker(Duration.ofMinutes(11));
                 passed[0] = passed[0].plusMinutes(11);

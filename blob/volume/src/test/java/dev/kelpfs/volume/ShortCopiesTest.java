@@ -43,7 +43,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A volume server passes small files on to a peer that takes them in the short form, or not, or badly. */
+/**
+ * Tests replicating small files to a peer that supports the compact message protocol, does not support it, or
+ * misbehaves.
+ */
 @ExtendWith(TestDirectories.class)
 class ShortCopiesTest {
     private static final Duration LIMIT = Await.LONGEST;
@@ -75,7 +78,7 @@ class ShortCopiesTest {
         handlers.shutdownNow();
     }
 
-    /** What a peer does with the question whether it takes the short form. */
+    /** Defines how a peer responds to the probe for compact protocol support. */
     private interface Peer {
         void asked(Exchange exchange);
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Clients that announce much and send little. */
+/** Tests clients that declare a large body but send little of it. */
 @ExtendWith(TestDirectories.class)
 class SlowUploadTest {
     private static final int MIB = 1 << 20;
@@ -47,7 +47,7 @@ class SlowUploadTest {
         try (Socket slow = new Socket("127.0.0.1", server.address().httpPort())) {
             slow.getOutputStream().write(("PUT /3,0100000001 HTTP/1.1\r\nHost: x\r\nContent-Length: " + 5 * MIB + "\r\n\r\n")
                     .getBytes(StandardCharsets.US_ASCII));
-            // Enough to keep its share for most of a minute, however busy the machine is that runs this.
+            // Send enough to keep the reservation for most of a minute, however busy the test machine is.
             slow.getOutputStream().write(new byte[2 * MIB]);
             Await.until("upload memory is exhausted", Await.LONGEST, () -> put(file) == 503);
             server.advanceTicker(Duration.ofMinutes(2));
@@ -68,14 +68,16 @@ class SlowUploadTest {
         int bytes = 64 << 10;
         List<Socket> slow = new ArrayList<>();
         try {
-            // What may be collected at the same time, and what the memory for larger uploads takes, and some more.
+            // Fill the budget for concurrently buffered small bodies and the memory for larger uploads, then add a few
+            // more.
             for (int i = 0; i < COLLECTED_TOGETHER / bytes + 8 * MIB / bytes + 50; i++) {
                 Socket socket = new Socket("127.0.0.1", server.address().httpPort());
                 slow.add(socket);
                 socket.getOutputStream().write(("PUT /3," + Integer.toHexString(i + 1) + "00000001 HTTP/1.1\r\nHost: x\r\n"
                         + "Content-Length: " + bytes + "\r\n\r\n!").getBytes(StandardCharsets.US_ASCII));
             }
-            // Not always the last one: the server reads from several connections at a time.
+            // The rejected upload is not always the last one, because the server reads from several connections
+            // concurrently.
             Socket refused = Await.value("one upload is rejected", Await.LONGEST, () -> {
                 for (Socket socket : slow) if (socket.getInputStream().available() >= 13) return Optional.of(socket);
                 return Optional.<Socket>empty();

@@ -26,11 +26,11 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What happens when more is under way than the limits allow. */
+/** Tests throttling when in-flight uploads or downloads exceed their limits. */
 @ExtendWith(TestDirectories.class)
 class ThrottleTest {
     private static final Duration LIMIT = Await.LONGEST;
-    /** Longer than any test, so that no slow reader is dropped while others are served. */
+    /** Longer than any test, so that a slow reader is never dropped while other requests are served. */
     private static final Duration IDLE = Duration.ofMinutes(10);
     private static final String FILE = "/3,01637037d6";
 
@@ -45,7 +45,7 @@ class ThrottleTest {
                 slow.getOutputStream().write(data);
                 assertThat(new String(slow.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1)).contains(" 201 ");
             }
-            // The slow one counts until its answer is on its way.
+            // The slow upload counts against the limit until its response is being sent.
             Await.until("uploads resume", LIMIT, () -> server.put("/3,02637037d6", data).statusCode() == 201);
             assertThat(server.get(FILE).body()).isEqualTo(data);
         }
@@ -103,16 +103,17 @@ class ThrottleTest {
         }
     }
 
-    /** Announces a file, and sends nothing before another upload has been refused. */
+    /** Starts an upload and withholds its body until another upload has been rejected. */
     private static Socket uploadSlowly(RunningServer server, byte[] data) throws Exception {
         return Await.value("another upload is rejected", LIMIT, () -> {
             Socket slow = connect(server);
             slow.getOutputStream().write(("PUT " + FILE + " HTTP/1.1\r\nHost: x\r\nContent-Length: " + data.length
                     + "\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
-            // On a busy machine the other one may come first, and take so long that the slow one is refused. Then both try again.
+            // On a busy machine the other upload may win the race and take so long that the slow one is rejected. In
+            // that case, retry both.
             while (slow.getInputStream().available() == 0) {
                 Ticker.system().sleep(Duration.ofMillis(100));
-                // Under a key of its own, because it may be stored.
+                // Use a separate key, because this upload may succeed.
                 if (server.put("/3,04637037d6", data).statusCode() == 429) return Optional.of(slow);
             }
             slow.close();
@@ -131,7 +132,7 @@ class ThrottleTest {
                 .withMasters(List.of(master.address())).withReadMode(mode).withLimits(limits(0, 1000)));
     }
 
-    /** Reads the large file, but takes nothing before another read finds that it has to wait. */
+    /** Requests the large file without consuming the response, and waits until another read is throttled. */
     private static Socket readSlowly(RunningServer server) throws Exception {
         Socket slow = connect(server);
         slow.getOutputStream().write(("GET " + FILE + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")

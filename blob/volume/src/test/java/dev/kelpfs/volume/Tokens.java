@@ -5,11 +5,15 @@ import java.util.Base64;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Tokens as any client makes them, without the code that checks them. */
+/** Generates tokens as a client would, independently of the code that verifies them. */
 final class Tokens {
     private Tokens() {}
 
-    /** @param fileId the one file that the token is for */
+    /**
+     * Returns a signed token.
+     *
+     * @param fileId the only file that the token is valid for
+     */
     static String signed(String key, String fileId) throws Exception {
         String text = encoded("{\"alg\":\"HS256\"}") + "." + encoded("{\"fid\":\"" + fileId + "\"}");
         Mac mac = Mac.getInstance("HmacSHA256");
@@ -18,7 +22,7 @@ final class Tokens {
                 mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** The header value that carries it. */
+    /** Returns an Authorization header value that carries the token. */
     static String bearer(String key, String fileId) throws Exception {
         return "Bearer " + signed(key, fileId);
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a client asks for and cannot be kept is refused, not left out. */
+/** Tests that an upload with options that cannot be honored is rejected rather than having them silently ignored. */
 @ExtendWith(TestDirectories.class)
 class UploadRefusalTest {
     private static final String FILE = "/3,01637037d6";
@@ -44,7 +44,7 @@ class UploadRefusalTest {
         assertThat(server.put(FILE + "?type=replicate&ttl=" + ttl, new byte[10]).statusCode()).as("replica write").isEqualTo(201);
     }
 
-    /** The second file of a form, and fields that belong into the URL, would be left out. */
+    /** A second file in the form, or fields that belong in the URL, would be silently dropped. */
     @ParameterizedTest
     @ValueSource(ints = {1, 1 << 20})
     void aFormWithMoreThanIsStored(int bytes) throws Exception {
@@ -71,7 +71,7 @@ class UploadRefusalTest {
         assertThat(server.get(FILE).statusCode()).isEqualTo(404);
     }
 
-    /** A volume that expires takes its files with it. */
+    /** When a volume expires, all of its files are deleted with it. */
     @Test
     void aFileThatShouldLiveLongerThanItsVolume() throws Exception {
         server.allocate(4, "000", "3m");

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** One disk that is away kept all others away, too. */
+/** Regression test: one unavailable disk used to take all the others offline too. */
 @ExtendWith(TestDirectories.class)
 class UsableDirectoriesTest {
     private static RunningServer start(Path... directories) throws IOException {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A vacuum in the steps in which a master asks for it. */
+/** Tests the vacuum RPCs in the order that a master calls them. */
 @ExtendWith(TestDirectories.class)
 class VacuumTest {
     private static final int FILES = 20;

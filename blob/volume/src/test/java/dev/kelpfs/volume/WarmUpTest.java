@@ -27,10 +27,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The requests that a server sends to itself after its start. */
+/** Tests the warm-up requests that a server sends to itself after startup. */
 @ExtendWith(TestDirectories.class)
 class WarmUpTest {
-    /** Fewer than it makes in any case, however slow the machine is. */
+    /** Fewer writes than the warm-up always performs, however slow the machine is. */
     private static final int WRITES = 60;
 
     private final AtomicInteger writes = new AtomicInteger();

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A volume server and the master that it talks to. */
+/** Tests the interaction between a volume server and its master. */
 @ExtendWith(TestDirectories.class)
 class WithMasterTest {
     private static final Duration LIMIT = Await.LONGEST;
@@ -43,7 +43,7 @@ class WithMasterTest {
 
     private final ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
     private final RpcRuntime runtime = RpcRuntime.start(1, handlers);
-    /** One that nobody else takes while the master is away. */
+    /** Reserved so that no other process takes the ports while the master is down. */
     private final PortPair ports = PortPair.reserve();
     private FakeMaster master;
 
@@ -163,7 +163,7 @@ class WithMasterTest {
         assertThat(master.nextEnd()).isEqualTo("closed");
     }
 
-    /** The time counts from when it left, because other servers of its process may stop first. */
+    /** The pre-stop delay counts from deregistration, because other servers in the same process may stop first. */
     @Test
     void aStoppingServerThatIsAlwaysBusyServesNoLongerThanItsPause(TestDirectory directory) throws Exception {
         RunningServer server = RunningServer.start(directory.path(), config -> config

@@ -112,7 +112,7 @@ class WriteTest {
         assertThat(text(server.get(FILE))).isEqualTo("other");
     }
 
-    /** An acknowledged file was lost this way: it kept the short life of the one before. */
+    /** Regression test: an acknowledged file was lost because it kept the short TTL of the previous write. */
     @Test
     void theSameBytesWithAnotherLifeAreAnotherFile() throws Exception {
         assertThat(server.put(FILE + "?ttl=1m", HELLO).statusCode()).isEqualTo(201);

@@ -5,8 +5,8 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * Collects the bytes of one chunk while they arrive. The buffer grows with them, so that a slow stream uses little
- * memory; if no memory is free, the chunk ends early. For one thread at a time. Close it when the chunk is stored.
+ * Buffers the bytes of one chunk as they arrive. The buffer grows on demand, so a slow stream uses little memory; if no
+ * memory is available, the chunk is cut short. Not thread-safe. Close it once the chunk is stored.
  */
 final class ChunkBuffer implements AutoCloseable {
     private static final int FIRST_BYTES = 64 << 10;
@@ -18,21 +18,25 @@ final class ChunkBuffer implements AutoCloseable {
     private int length;
 
     /**
-     * Waits for memory.
+     * Creates a buffer, blocking until memory is available.
      *
-     * @param mostBytes largest chunk
-     * @param expectedBytes remaining length of the stream; -1 if unknown
+     * @param maxBytes the maximum chunk size
+     * @param expectedBytes the remaining stream length, or -1 if unknown
      */
     ChunkBuffer(ChunkMemory memory, int mostBytes, long expectedBytes) throws IOException {
         this.mostBytes = mostBytes;
-        // One byte more than expected, so that the end of the stream is found without growing.
+        // Allocate one extra byte so that end of stream is detected without growing.
         long first = expectedBytes < 0 ? FIRST_BYTES : Math.min(FIRST_BYTES, expectedBytes + 1);
         int firstBytes = (int) Math.min(mostBytes, first);
         this.share = memory.take(firstBytes);
         this.bytes = new byte[firstBytes];
     }
 
-    /** Reads until the chunk is complete. @return true if the stream has ended */
+    /**
+     * Reads until the chunk is complete.
+     *
+     * @return true if the stream has ended
+     */
     boolean fill(InputStream in) throws IOException {
         while (length < bytes.length || grow()) {
             int count = in.read(bytes, length, bytes.length - length);
@@ -46,7 +50,7 @@ final class ChunkBuffer implements AutoCloseable {
         return length;
     }
 
-    /** The bytes read so far; must not be changed. */
+    /** Returns the bytes read so far, which must not be modified. */
     byte[] content() {
         if (length < bytes.length) bytes = Arrays.copyOf(bytes, length);
         return bytes;

@@ -8,13 +8,13 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Encryption of chunks: AES-256-GCM with a key for each chunk, which the entry keeps ({@code cipher_key}) and no volume server
- * sees. Stored bytes: nonce (12), cipher text, tag (16); no additional data.
+ * Encrypts chunks with AES-256-GCM and a per-chunk key, which is stored in the entry ({@code cipher_key}) and never
+ * seen by volume servers. The stored layout is nonce (12 bytes), ciphertext, tag (16 bytes), with no associated data.
  *
  * <p>Source: docs/protocol/chunks.md, Encryption.
  */
 final class ChunkCipher {
-    /** Additional length of an encrypted chunk. */
+    /** Number of bytes that encryption adds to a chunk. */
     static final int OVERHEAD_BYTES = 12 + 16;
 
     private static final int KEY_BYTES = 32;
@@ -42,7 +42,11 @@ final class ChunkCipher {
         }
     }
 
-    /** @throws IOException if the key is wrong or the data is damaged */
+    /**
+     * Decrypts a stored chunk.
+     *
+     * @throws IOException if the key is wrong or the data is corrupt
+     */
     static byte[] decrypt(byte[] stored, byte[] key) throws IOException {
         if (stored.length < OVERHEAD_BYTES) {
             throw new IOException("encrypted chunk too short: expected at least " + OVERHEAD_BYTES + " bytes, got " + stored.length);

@@ -8,9 +8,9 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Reads the content of single chunks: decrypts and decompresses it. Safe for all threads. */
+/** Reads, decrypts and decompresses individual chunks. Thread-safe. */
 final class ChunkContents {
-    /** Chunks are stored compressed only if that is smaller, so this covers the gzip header and trailer. */
+    /** Chunks are stored compressed only if that is smaller, so this is enough for the gzip header and trailer. */
     private static final int SLACK_BYTES = 1 << 10;
     private static final int MAX_ENCRYPTED_BYTES = 256 << 20;
 
@@ -21,9 +21,9 @@ final class ChunkContents {
     }
 
     /**
-     * Memory that an open chunk needs: 0 unless it is encrypted, because encrypted chunks must be read as a whole.
+     * Returns the memory needed to open a chunk. This is 0 except for encrypted chunks, which must be read in full.
      *
-     * @throws IOException if the chunk is too large for that
+     * @throws IOException if the chunk is too large to read in full
      */
     static long memoryFor(FileChunk chunk) throws IOException {
         if (chunk.getCipherKey().isEmpty()) return 0;
@@ -31,7 +31,7 @@ final class ChunkContents {
         if (!fits) {
             throw new IOException("encrypted chunk " + chunk.getFileId() + " has a declared size of " + Long.toUnsignedString(chunk.getSize()) + " bytes; the limit is " + MAX_ENCRYPTED_BYTES);
         }
-        // For the encrypted and the decrypted bytes.
+        // Space for both the ciphertext and the plaintext.
         return 2 * chunk.getSize();
     }
 
@@ -39,7 +39,8 @@ final class ChunkContents {
      * Opens a byte range of a chunk.
      *
      * @param length at least 1
-     * @param share holds {@link #memoryFor} the chunk; closed with the stream, or by this method if it fails
+     * @param share a reservation of {@link #memoryFor} bytes; closed along with the stream, or by this method on
+     *     failure
      */
     InputStream open(FileChunk chunk, long offset, long length, ChunkMemory.Share share) throws IOException {
         boolean handedOver = false;
@@ -53,7 +54,7 @@ final class ChunkContents {
         }
     }
 
-    /** Frees its memory share when it is closed. */
+    /** A stream that releases its memory share when closed. */
     private static final class Shared extends FilterInputStream {
         private final ChunkMemory.Share share;
 
@@ -70,7 +71,7 @@ final class ChunkContents {
         }
     }
 
-    /** Reads a whole chunk of unknown length. */
+    /** Reads an entire chunk of unknown length. */
     byte[] readAll(FileChunk chunk, int mostBytes) throws IOException {
         byte[] stored = read(idOf(chunk), mostBytes);
         return chunk.getCipherKey().isEmpty() ? stored : clear(chunk, stored, mostBytes);

@@ -13,9 +13,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a byte range of a file from the visible parts of its chunks, and prefetches the next ones. For one thread. */
+/**
+ * Reads a byte range of a file from the visible extents of its chunks, prefetching upcoming chunks. Not thread-safe.
+ */
 final class ChunkInputStream extends InputStream {
-    /** Number of chunks opened in advance. Only small chunks need several; of large ones, the next is enough. */
+    /** Maximum number of chunks opened ahead. Only small chunks need several; one is enough for large chunks. */
     private static final int MAX_PREFETCHED = 8;
     private static final long MAX_PREFETCHED_BYTES = 8 << 20;
 
@@ -28,7 +30,7 @@ final class ChunkInputStream extends InputStream {
     private final Deque<Opening> ahead = new ArrayDeque<>();
     private long bytesAhead;
     private long position;
-    /** The extent after those in {@code ahead}, if it is known already. */
+    /** The extent following those in {@code ahead}, if already known. */
     private @Nullable Extent next;
     private @Nullable Extent current;
     private InputStream in = InputStream.nullInputStream();
@@ -91,7 +93,7 @@ final class ChunkInputStream extends InputStream {
         return count;
     }
 
-    /** @return null if only a hole is left */
+    /** Opens the next extent, or returns null if only a hole remains. */
     private @Nullable Extent openNext() throws IOException {
         in.close();
         in = InputStream.nullInputStream();
@@ -105,9 +107,10 @@ final class ChunkInputStream extends InputStream {
         Extent extent = next == null ? extents.next() : next;
         next = null;
         if (extent == null) return null;
-        // No chunk is open, so waiting for memory cannot cause a deadlock.
+        // No chunk is open, so waiting for memory cannot deadlock.
         ChunkMemory.Share share = memory.take(ChunkContents.memoryFor(extent.chunk()));
-        // First, because a server may admit only so much at a time, and the next chunks would hold that until this one is read.
+        // Open before prefetching: a server may limit in-flight reads, and the prefetched chunks would hold that quota
+        // until this one has been read.
         in = open(extent, share);
         prefetch();
         return extent;
@@ -151,7 +154,7 @@ final class ChunkInputStream extends InputStream {
         try {
             opened.close();
         } catch (IOException unwanted) {
-            // The stream is not needed any more.
+            // The stream is no longer needed.
         }
     }
 }

@@ -17,23 +17,23 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Creates and reads chunk manifests: chunks that contain a list of chunks, so that the entries of very large files stay
- * small. A manifest covers the bytes from the first to the last of its chunks. Safe for all threads.
+ * Creates and reads chunk manifests, which are chunks containing a list of chunks and keep the entries of very large
+ * files small. A manifest spans the bytes from its first chunk to its last. Thread-safe.
  *
- * <p>Source: docs/protocol/chunks.md, Lists of chunks.
+ * <p>Source: docs/protocol/chunks.md, Chunk lists.
  */
 public final class ChunkManifests {
-    /** Number of chunks in one manifest; entries with fewer chunks have no manifests. */
+    /** Number of chunks per manifest. Entries with fewer chunks have no manifests. */
     public static final int CHUNKS_IN_ONE = 10_000;
 
     private static final int MAX_BYTES = 64 << 20;
     private static final int DEEPEST = 8;
 
-    /** A list of 10,000 chunks takes some 3 MB. Who reads a file in order, and fetches parts in advance, needs two. */
+    /** A list of 10,000 chunks takes about 3 MB. A sequential reader with prefetching needs two. */
     private static final int RECENT = 2;
 
     private final ChunkContents contents;
-    /** What {@link #resolve} has loaded last; a manifest never changes. Guarded by itself. */
+    /** The manifests most recently loaded by {@link #resolve}; manifests are immutable. */
     @GuardedBy("itself")
     private final Map<FileId, List<FileChunk>> recent = new LinkedHashMap<>();
 
@@ -42,10 +42,10 @@ public final class ChunkManifests {
     }
 
     /**
-     * Replaces each full group of {@value #CHUNKS_IN_ONE} chunks by a manifest. The result has the manifests first,
-     * then the remaining chunks. Chunks that a gateway encrypted are not changed.
+     * Replaces each full group of {@value #CHUNKS_PER_MANIFEST} chunks with a manifest. The result lists the manifests
+     * first, then the remaining chunks. Gateway-encrypted chunks are left unchanged.
      *
-     * @throws IOException if a manifest could not be stored; those already stored are deleted
+     * @throws IOException if a manifest could not be stored; any already stored are deleted
      */
     public static List<FileChunk> groupIntoManifests(
             List<FileChunk> chunks, ChunkWriter writer, Placement placement, WritePlan.Format format) throws IOException {
@@ -69,10 +69,10 @@ public final class ChunkManifests {
     }
 
     /**
-     * Replaces the manifests that overlap a byte range of the file by the chunks that they list.
+     * Expands the manifests that overlap a byte range of the file into the chunks they list.
      *
-     * @param from first byte of the range
-     * @param to one after its last byte
+     * @param from start of the range, inclusive
+     * @param to end of the range, exclusive
      */
     public List<FileChunk> resolve(List<FileChunk> chunks, long from, long to) throws IOException {
         if (chunks.stream().noneMatch(FileChunk::getIsChunkManifest)) return chunks;
@@ -82,16 +82,16 @@ public final class ChunkManifests {
     }
 
     /**
-     * Calls the visitor with every chunk of a file: manifests, and all chunks that they list. At most one manifest of
-     * each level is in memory.
+     * Visits every chunk of a file, including manifests and all chunks they list. Holds at most one manifest per level
+     * in memory.
      *
-     * @throws IOException if a manifest cannot be read; its chunks were not visited then
+     * @throws IOException if a manifest cannot be read, in which case its chunks were not visited
      */
     public void visit(List<FileChunk> chunks, Consumer<FileChunk> visitor) throws IOException {
         visit(chunks, visitor, 0);
     }
 
-    /** The chunks that one manifest lists, which may be manifests in turn. */
+    /** Returns the chunks listed in one manifest, which may themselves be manifests. */
     public List<FileChunk> load(FileChunk manifest) throws IOException {
         try {
             return FileChunkManifest.parseFrom(contents.readAll(manifest, MAX_BYTES)).getChunksList();
@@ -109,7 +109,9 @@ public final class ChunkManifests {
         }
     }
 
-    /** A large file is often read in many parts, each of which needs the same manifest. */
+    /**
+     * Loads a manifest through the cache. A large file is often read in many ranges that all need the same manifest.
+     */
     private List<FileChunk> loadOnce(FileChunk manifest) throws IOException {
         Optional<FileId> id = ChunkIds.of(manifest);
         if (id.isEmpty()) return load(manifest);
@@ -138,8 +140,8 @@ public final class ChunkManifests {
     }
 
     /**
-     * Stores a list of chunks as one manifest. If one of the chunks is encrypted, the manifest is encrypted, too, because it has their
-     * keys.
+     * Stores a list of chunks as one manifest. If any chunk is encrypted, the manifest is encrypted too, because it
+     * contains the keys.
      */
     public static FileChunk store(List<FileChunk> chunks, ChunkWriter writer, WritePlan plan) throws IOException {
         FileChunkManifest.Builder manifest = FileChunkManifest.newBuilder();

@@ -4,11 +4,10 @@ import java.io.InterruptedIOException;
 import java.util.concurrent.Semaphore;
 
 /**
- * Limits the memory that all uploads and downloads of a process use for whole chunks. Requests are granted in their
- * order. Safe for all threads.
+ * Limits the memory that all uploads and downloads in a process use for whole chunks. Requests are granted in FIFO
+ * order. Thread-safe.
  *
- * <p>To prevent deadlocks, no thread may wait for a share while it holds another one: {@link Share#tryGrow} and
- * {@link #tryTake} never wait.
+ * <p>To prevent deadlocks, a thread must not wait for a share while holding another. {@link Share#tryGrow} never waits.
  */
 public final class ChunkMemory {
     private static final int UNIT_BYTES = 1 << 10;
@@ -16,14 +15,18 @@ public final class ChunkMemory {
     private final int units;
     private final Semaphore free;
 
-    /** @param bytes at least as much as one chunk */
+    /**
+     * Creates a memory limit.
+     *
+     * @param bytes the limit; at least the size of one chunk
+     */
     public ChunkMemory(long bytes) {
         if (bytes < UNIT_BYTES) throw new IllegalArgumentException("chunk memory must be at least 1 KiB, got " + bytes);
         this.units = (int) Math.min(Integer.MAX_VALUE, bytes / UNIT_BYTES);
         this.free = new Semaphore(units, true);
     }
 
-    /** Reserved memory. For one thread at a time; closing it again does nothing. */
+    /** A memory reservation. Not thread-safe. Closing is idempotent. */
     final class Share implements AutoCloseable {
         private int held;
 
@@ -31,7 +34,9 @@ public final class ChunkMemory {
             this.held = held;
         }
 
-        /** Grows the share to this size if the memory is free and no thread waits for some. Never blocks. */
+        /**
+         * Grows the share to the given size if the memory is available and no other thread is waiting. Never blocks.
+         */
         boolean tryGrow(long bytes) {
             int more = unitsOf(bytes) - held;
             if (more <= 0) return true;
@@ -47,7 +52,7 @@ public final class ChunkMemory {
         }
     }
 
-    /** Waits for a share. A request above the limit gets the whole memory. */
+    /** Blocks until a share is available. A request above the limit is granted all of the memory. */
     Share take(long bytes) throws InterruptedIOException {
         int wanted = unitsOf(bytes);
         try {
@@ -59,7 +64,7 @@ public final class ChunkMemory {
         }
     }
 
-    /** An empty share, to grow. */
+    /** Returns an empty share that can be grown later. */
     Share none() {
         return new Share(0);
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * Reads byte ranges of files that consist of chunks, and prefetches the next chunks. Safe for all threads.
+ * Reads byte ranges of chunked files, prefetching upcoming chunks. Thread-safe.
  *
  * <p>Source: docs/protocol/chunks.md, Reading a chunk.
  */
@@ -18,8 +18,10 @@ public final class ChunkReader {
     private final ReadsInProgress reads = new ReadsInProgress();
 
     /**
-     * @param memory shared with others; taken for encrypted chunks, which can only be read as a whole
-     * @param threads for prefetching; the tasks block on the network
+     * Creates a reader.
+     *
+     * @param memory the shared memory limit; used for encrypted chunks, which must be read in full
+     * @param threads runs prefetches, which block on the network
      */
     public ChunkReader(ChunkStore store, ChunkMemory memory, Executor threads) {
         this.contents = new ChunkContents(store);
@@ -29,12 +31,13 @@ public final class ChunkReader {
     }
 
     /**
-     * Opens a byte range of a file. Holes are read as zeros. No request is sent before the first read.
+     * Opens a byte range of a file. Holes read as zeros. No request is sent until the first read.
      *
-     * @param chunks of the entry; manifests may be among them
-     * @param offset first byte
-     * @param length number of bytes; the stream has exactly this many
-     * @return for one thread, must be closed; a read fails if a chunk is lost, or shorter than its entry says
+     * @param chunks the entry's chunks, which may include manifests
+     * @param offset offset of the first byte
+     * @param length the exact number of bytes in the stream
+     * @return a stream that is not thread-safe and must be closed; reads fail if a chunk is missing or shorter than the
+     *     entry declares
      */
     public InputStream open(List<FileChunk> chunks, long offset, long length) {
         if (offset < 0 || length < 0 || offset + length < 0) {
@@ -44,7 +47,7 @@ public final class ChunkReader {
         return new ChunkInputStream(contents, memory, threads, extents, offset, offset + length, reads.begin(chunks));
     }
 
-    /** The chunks of all streams that are open. */
+    /** Returns the tracker for the chunks of all open streams. */
     public ReadsInProgress reads() {
         return reads;
     }

@@ -17,8 +17,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 
 /**
- * Uploads one stream as chunks. The calling thread reads the stream and stores the last chunk; other threads store the
- * chunks before, while it goes on reading. Used by one thread, once.
+ * Uploads one stream as chunks. The calling thread reads the stream and stores the last chunk, while background threads
+ * store the earlier chunks. Single-use and not thread-safe.
  */
 final class ChunkUpload {
     private static final int PARALLEL = 4;
@@ -31,7 +31,7 @@ final class ChunkUpload {
     private final List<CompletableFuture<FileChunk>> chunks = new ArrayList<>();
     private final MessageDigest md5 = Md5.start();
     private long bytes;
-    /** Set when a chunk could not be stored; ends reading. */
+    /** Set when a chunk fails to store, which stops further reading. */
     private volatile boolean failed;
 
     ChunkUpload(ChunkWriter writer, ChunkMemory memory, Executor threads, WritePlan plan) {
@@ -54,7 +54,11 @@ final class ChunkUpload {
         }
     }
 
-    /** @return true if the stream has ended */
+    /**
+     * Reads and stores the next chunk.
+     *
+     * @return true if the stream has ended
+     */
     private boolean storeNext(InputStream in) throws IOException {
         long left = plan.expectedBytes() < 0 ? -1 : Math.max(0, plan.expectedBytes() - bytes);
         ChunkBuffer buffer = new ChunkBuffer(memory, plan.format().chunkBytes(), left);
@@ -65,7 +69,7 @@ final class ChunkUpload {
             long offset = plan.offset() + bytes;
             bytes += buffer.length();
             md5.update(buffer.content());
-            // So far, the sum of the stream is that of its first chunk.
+            // At this point the stream's digest equals the digest of its first chunk.
             Optional<byte[]> digest = chunks.isEmpty() ? Optional.of(digestSoFar()) : Optional.empty();
             if (ended) {
                 chunks.add(CompletableFuture.completedFuture(writer.store(buffer.content(), digest, offset, plan)));

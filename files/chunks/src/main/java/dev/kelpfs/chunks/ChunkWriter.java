@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
- * Stores streams as chunks: several chunks of a stream are uploaded at the same time, and all streams share a memory
- * limit. Chunks are compressed if that saves space, and encrypted on request. Safe for all threads.
+ * Stores streams as chunks. Several chunks of a stream are uploaded in parallel, and all streams share one memory
+ * limit. Chunks are compressed if that saves space, and encrypted on request. Thread-safe.
  *
  * <p>Source: docs/protocol/chunks.md, Storing a chunk.
  */
@@ -29,9 +29,11 @@ public final class ChunkWriter {
     private final SecureRandom random;
 
     /**
-     * @param memory shared with others
-     * @param threads for uploads in the background; the tasks block on the network
-     * @param random for keys
+     * Creates a writer.
+     *
+     * @param memory the shared memory limit
+     * @param threads runs background uploads, which block on the network
+     * @param random generates encryption keys
      */
     public ChunkWriter(ChunkStore store, ChunkMemory memory, Executor threads, SecureRandom random) {
         this.store = store;
@@ -41,10 +43,11 @@ public final class ChunkWriter {
     }
 
     /**
-     * Stores a stream until it ends. If that fails, the chunks stored so far are discarded.
+     * Stores a stream up to its end. On failure, the chunks stored so far are discarded.
      *
-     * @param in read by this thread only; closed by the caller
-     * @throws IOException the unchanged exception of {@code in}, or if a chunk could not be stored
+     * @param in read only by the calling thread; the caller closes it
+     * @throws IOException if a chunk could not be stored, or if {@code in} throws, in which case its exception is
+     *     rethrown unchanged
      */
     public WrittenContent write(InputStream in, WritePlan plan) throws IOException {
         int limit = plan.inlineBelowBytes();
@@ -57,9 +60,9 @@ public final class ChunkWriter {
     }
 
     /**
-     * Stores bytes as one chunk, at the plan's offset.
+     * Stores bytes as one chunk at the plan's offset.
      *
-     * @param content must not change until the method has returned
+     * @param content must not be modified until this method returns
      */
     public FileChunk write(byte[] content, WritePlan plan) throws IOException {
         return store(content, Optional.empty(), plan.offset(), plan);
@@ -86,14 +89,14 @@ public final class ChunkWriter {
         return chunk.setFileId(id.toString()).build();
     }
 
-    /** Stores a stream and commits it: see {@link ContentCommit}. */
+    /** Stores a stream and commits it; see {@link ContentCommit}. */
     public <P, T, X extends Exception> T write(
             InputStream in, WritePlan plan, ContentCommit.Preparation<P> preparation, ContentCommit.Step<P, T, X> step)
             throws X, IOException {
         return ContentCommit.run(write(in, plan), content -> discard(content.chunks()), preparation, step);
     }
 
-    /** Deletes the data of chunks that no entry refers to. */
+    /** Deletes the data of chunks that no entry references. */
     public void discard(Collection<FileChunk> chunks) {
         List<FileId> ids = chunks.stream().flatMap(chunk -> ChunkIds.of(chunk).stream()).toList();
         if (!ids.isEmpty()) store.discard(ids);

@@ -14,17 +14,21 @@ import java.io.InputStream;
 import java.util.Collection;
 
 /**
- * Stores chunks at the volume servers of a cluster, through a {@link KelpClient}. The client must not split files
- * itself ({@code withChunksOf(0)}), and should read deleted files ({@code withDeletedFiles()}): a reader may have
- * looked up an entry a moment before it was replaced.
+ * Stores chunks on a cluster's volume servers through a {@link KelpClient}. The client must not split files itself
+ * ({@code withChunksOf(0)}), and should read deleted files ({@code withDeletedFiles()}) because a reader may have
+ * looked up an entry just before it was replaced.
  *
- * <p>Chunks are stored without name and type, so that no volume server interprets them: rotating images, for example,
- * would change the data.
+ * <p>Chunks are stored without a name or media type so that volume servers do not interpret them; image rotation, for
+ * example, would alter the data.
  */
 public final class ClusterChunkStore implements ChunkStore {
     private final KelpClient client;
 
-    /** @param client closed by its owner */
+    /**
+     * Creates a store.
+     *
+     * @param client not closed by this class
+     */
     public ClusterChunkStore(KelpClient client) {
         this.client = client;
     }
@@ -34,15 +38,19 @@ public final class ClusterChunkStore implements ChunkStore {
         return put(chunk, placement, id -> { });
     }
 
-    /** The same. @param ids is told of each id before anything is stored under it; if that fails, so does the upload */
+    /**
+     * Stores a chunk under a new id, reporting each assigned id.
+     *
+     * @param ids notified of each id before anything is stored under it; if it fails, the upload fails
+     */
     public FileId put(StoredForm chunk, Placement placement, AssignedIds ids) throws IOException {
         return client.put(fileOf(chunk), placement, ids).id();
     }
 
     /**
-     * Stores a chunk under a reserved id, or under a new one if the server of the reserved one fails.
+     * Stores a chunk under a reserved id, or under a new one if the reserved id's server fails.
      *
-     * @param ids is told of each new id before anything is stored under it; if that fails, so does the upload
+     * @param ids notified of each new id before anything is stored under it; if it fails, the upload fails
      */
     public FileId put(StoredForm chunk, Assignment reserved, AssignedIds ids) throws IOException {
         return client.put(fileOf(chunk), reserved, ids).id();

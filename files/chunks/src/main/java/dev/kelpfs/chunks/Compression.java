@@ -14,31 +14,35 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Decides which chunks are compressed, and compresses them. The media type decides. Without a type, text is compressed,
- * and other data if a sample of it shrinks.
+ * Decides which chunks to compress, based on the media type, and compresses them. Without a media type, text is always
+ * compressed, and other data only if a sample shrinks.
  *
  * <p>Source: docs/protocol/chunks.md, Compression.
  */
 final class Compression {
-    /** For less, compression saves less than a disk page and takes as long as storing the chunk. */
+    /** Below this size, compression saves less than a disk page and takes as long as storing the chunk. */
     private static final int MIN_BYTES = 2 << 10;
     private static final int MIN_BYTES_TO_SAMPLE = 16 << 10;
     private static final int SAMPLE_BYTES = 4 << 10;
     private static final int TEXT_BYTES = 512;
     private static final int BUFFER_BYTES = 8 << 10;
-    /** PDF files look like text, but are already compressed. */
+    /** PDF files look like text but are already compressed. */
     private static final String PDF = "%PDF-";
     private static final String OCTET_STREAM = "application/octet-stream";
 
     private Compression() {}
 
-    /** Returns the compressed data; empty if this type is not compressed, or the data shrinks by less than 10 %. */
+    /** Returns the compressed data, or empty if the type is not compressible or the data shrinks by less than 10%. */
     static Optional<byte[]> compress(byte[] content, String mime) {
         if (content.length < MIN_BYTES || !shouldCompress(content, mime.toLowerCase(Locale.ROOT))) return Optional.empty();
         return Optional.of(gzip(content, content.length)).filter(packed -> isSmaller(packed.length, content.length));
     }
 
-    /** @throws IOException if the data is not gzip, or has more than {@code mostBytes} bytes when inflated */
+    /**
+     * Inflates gzip data.
+     *
+     * @throws IOException if the data is not gzip or inflates to more than {@code maxBytes} bytes
+     */
     static byte[] inflate(byte[] packed, long mostBytes) throws IOException {
         try (InputStream clear = new GZIPInputStream(new ByteArrayInputStream(packed), BUFFER_BYTES)) {
             byte[] content = clear.readNBytes((int) Math.min(mostBytes, Integer.MAX_VALUE - 8));
@@ -63,7 +67,7 @@ final class Compression {
                 || (type.startsWith("audio/") && type.contains("wav"));
     }
 
-    /** Whether the content looks like text: its first bytes have no control characters. */
+    /** Returns whether the content looks like text, meaning that its first bytes contain no control characters. */
     private static boolean isText(byte[] content) {
         for (int i = 0; i < Math.min(TEXT_BYTES, content.length); i++) {
             byte b = content[i];
@@ -87,7 +91,7 @@ final class Compression {
         return packed.toByteArray();
     }
 
-    /** Uses the fastest level: others take three times as long and save a few percent. */
+    /** A gzip stream at the fastest level. Other levels take three times as long and save only a few percent. */
     private static final class FastGzip extends GZIPOutputStream {
         FastGzip(OutputStream to) throws IOException {
             super(to, BUFFER_BYTES);

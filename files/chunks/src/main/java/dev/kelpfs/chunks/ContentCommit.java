@@ -5,22 +5,23 @@ import java.io.IOException;
 import java.util.function.Consumer;
 
 /**
- * The order in which every file is written: its content is stored first, then the entry that refers to it. If the entry is refused, the
- * content is deleted. If nobody knows whether the entry was written, the content stays, because the entry may need it.
+ * Implements the write order used for every file: store the content first, then the entry that references it. If the
+ * entry is rejected, the content is deleted. If the outcome of the entry write is unknown, the content is kept because
+ * the entry may reference it.
  */
 public final class ContentCommit {
     private ContentCommit() {}
 
-    /** Checks stored content, and makes the value that is committed with it. If this fails in any way, the content is deleted. */
+    /** Validates stored content and builds the value to commit with it. On any failure, the content is deleted. */
     @FunctionalInterface
     public interface Preparation<P> {
         P prepare(WrittenContent content) throws IOException;
     }
 
     /**
-     * Writes the entry that refers to the content.
+     * Writes the entry that references the content.
      *
-     * @param <X> a checked exception of refusals; {@link RuntimeException} for none
+     * @param <X> the checked exception thrown on rejection, or {@link RuntimeException} if there is none
      */
     @FunctionalInterface
     public interface Step<P, T, X extends Exception> {

@@ -13,14 +13,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Computes size and ETag of a file from its entry. Pure functions.
+ * Computes a file's size and ETag from its entry. Stateless.
  *
- * <p>Source: docs/protocol/chunks.md, Size and ETag of a file.
+ * <p>Source: docs/protocol/chunks.md, File size and ETag.
  */
 public final class EntryContent {
     private EntryContent() {}
 
-    /** Size of the file: the size in its attributes, or more if a chunk ends later or the remote copy is newer and larger. */
+    /**
+     * Returns the file size: the size attribute, unless a chunk extends beyond it or the remote copy is newer and
+     * larger.
+     */
     public static long size(Entry entry) {
         long size = Math.max(entry.getAttributes().getFileSize(), extent(entry.getChunksList()));
         boolean remoteIsNewer = entry.hasRemoteEntry()
@@ -28,24 +31,24 @@ public final class EntryContent {
         return remoteIsNewer ? Math.max(size, entry.getRemoteEntry().getRemoteSize()) : size;
     }
 
-    /** Whether the content of a file is only at a remote storage, so that it must be fetched before a part of it is changed. */
+    /** Returns whether the content exists only in remote storage, and so must be fetched before a partial update. */
     public static boolean isRemoteOnly(Entry entry) {
         return entry.getChunksCount() == 0 && entry.getContent().isEmpty() && entry.getRemoteEntry().getRemoteSize() > 0;
     }
 
-    /** Whether an S3 gateway has encrypted the content. Only gateways can read it. */
+    /** Returns whether the content was encrypted by an S3 gateway, in which case only gateways can read it. */
     public static boolean isEncryptedByGateway(Entry entry) {
         return entry.getChunksList().stream().anyMatch(chunk -> chunk.getSseTypeValue() != 0);
     }
 
-    /** End of the last chunk; 0 without chunks. */
+    /** Returns the end offset of the last chunk, or 0 if there are no chunks. */
     public static long extent(List<FileChunk> chunks) {
         long end = 0;
         for (FileChunk chunk : chunks) end = Math.max(end, VisibleChunks.endOf(chunk));
         return end;
     }
 
-    /** The ETag without quotes; empty if the only chunk has no usable digest. */
+    /** Returns the unquoted ETag, or empty if the only chunk has no usable digest. */
     public static Optional<String> etag(Entry entry) {
         List<FileChunk> chunks = entry.getChunksList();
         if (chunks.isEmpty() && entry.getRemoteEntry().getRemoteSize() > 0) {
@@ -60,13 +63,13 @@ public final class EntryContent {
         var whole = Md5.start();
         for (FileChunk chunk : chunks) {
             byte[] digest = digest(chunk);
-            // Encrypted chunks have none. Without their ids, another content would have the same ETag.
+            // Encrypted chunks have no digest. Hash their ids instead, or different content would get the same ETag.
             whole.update(digest.length > 0 ? digest : ChunkIds.of(chunk).map(id -> id.toString().getBytes(US_ASCII)).orElse(digest));
         }
         return Optional.of(HexFormat.of().formatHex(whole.digest()) + "-" + chunks.size());
     }
 
-    /** The digest of a chunk; empty if it has none, or an invalid one. */
+    /** Returns the digest of a chunk, or an empty array if it is missing or invalid. */
     private static byte[] digest(FileChunk chunk) {
         try {
             return Base64.getDecoder().decode(chunk.getETag());

@@ -9,15 +9,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates over the visible extents of a byte range of a file. Manifests are loaded when their bytes are reached and
- * dropped after them, so that memory does not grow with the file. For one thread.
+ * Iterates over the visible extents in a byte range of a file. Manifests are loaded on demand and dropped once passed,
+ * so memory use does not grow with file size. Not thread-safe.
  */
 final class FileExtents {
     private final ChunkManifests manifests;
     private final List<FileChunk> chunks;
     private final long end;
     private final Deque<Extent> known = new ArrayDeque<>();
-    /** End of the range that {@code known} covers. */
+    /** End of the range covered by {@code known}. */
     private long position;
 
     FileExtents(ChunkManifests manifests, List<FileChunk> chunks, long start, long end) {
@@ -27,7 +27,7 @@ final class FileExtents {
         this.end = end;
     }
 
-    /** The next extent; null if there is only a hole up to the end. */
+    /** Returns the next extent, or null if only a hole remains. */
     @Nullable Extent next() throws IOException {
         while (known.isEmpty() && position < end) {
             long stop = nextBoundary();
@@ -37,7 +37,7 @@ final class FileExtents {
         return known.poll();
     }
 
-    /** The next offset at which a manifest begins or ends. */
+    /** Returns the next offset at which a manifest begins or ends. */
     private long nextBoundary() {
         long next = end;
         for (FileChunk chunk : chunks) {

@@ -8,18 +8,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The chunks that are being read in this process, so that they are not deleted meanwhile. Safe for all threads. */
+/** Tracks the chunks being read in this process, so that they are not deleted mid-read. Thread-safe. */
 public final class ReadsInProgress {
-    /** The number of reads of each chunk. */
+    /** Number of active reads per chunk. */
     private final ConcurrentMap<FileId, Integer> reads = new ConcurrentHashMap<>();
 
-    /** One read, until it is closed. Closing it again does nothing. */
+    /** A handle for one active read. Closing is idempotent. */
     public interface Reading extends AutoCloseable {
         @Override
         void close();
     }
 
-    /** Begins a read. @param chunks of the entry; a manifest stands for the chunks that it lists */
+    /**
+     * Registers a read.
+     *
+     * @param chunks the entry's chunks; a manifest covers the chunks it lists
+     */
     public Reading begin(List<FileChunk> chunks) {
         List<FileId> ids = chunks.stream().flatMap(chunk -> ChunkIds.of(chunk).stream()).toList();
         ids.forEach(id -> reads.merge(id, 1, Integer::sum));
@@ -30,7 +34,7 @@ public final class ReadsInProgress {
         };
     }
 
-    /** True if one of these chunks is being read. */
+    /** Returns whether any of the given chunks is being read. */
     public boolean includeAny(List<FileChunk> chunks) {
         return !reads.isEmpty() && chunks.stream().anyMatch(chunk -> ChunkIds.of(chunk).filter(reads::containsKey).isPresent());
     }

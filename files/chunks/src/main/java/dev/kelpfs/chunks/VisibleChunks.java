@@ -11,13 +11,13 @@ import java.util.PriorityQueue;
 import java.util.Set;
 
 /**
- * Determines which chunk is visible at each byte of a file: the one with the greatest {@code modified_ts_ns} of all
- * that cover it; if equal, the later one in the list. Empty chunks are ignored; bytes without a chunk are zeros. Pure
- * functions.
+ * Determines which chunk is visible at each byte of a file: of all chunks covering the byte, the one with the highest
+ * {@code modified_ts_ns} wins, and ties go to the later one in the list. Empty chunks are ignored, and uncovered bytes
+ * are zeros. Stateless.
  *
- * <p>Manifests are ignored, because they have no data of their own: resolve them first ({@link ChunkManifests}).
+ * <p>Manifests are ignored because they hold no file data; resolve them first with {@link ChunkManifests}.
  *
- * <p>Source: docs/protocol/chunks.md, Lists of chunks.
+ * <p>Source: docs/protocol/chunks.md, Chunk lists.
  */
 public final class VisibleChunks {
     private VisibleChunks() {}
@@ -25,15 +25,15 @@ public final class VisibleChunks {
     /**
      * A range of a file that is read from one chunk.
      *
-     * @param start first byte in the file
-     * @param end one after the last byte in the file
+     * @param start start offset in the file, inclusive
+     * @param end end offset in the file, exclusive
      */
     public record Extent(FileChunk chunk, long start, long end) {
         public long length() {
             return end - start;
         }
 
-        /** Offset of the extent in its chunk. */
+        /** Returns the offset of the extent within its chunk. */
         public long offsetInChunk() {
             return start - chunk.getOffset();
         }
@@ -54,16 +54,16 @@ public final class VisibleChunks {
         }
     }
 
-    /** The visible extents, ordered by offset, without overlaps. */
+    /** Returns the visible extents, non-overlapping and ordered by offset. */
     public static List<Extent> of(List<FileChunk> chunks) {
         return between(chunks, 0, Long.MAX_VALUE);
     }
 
     /**
-     * The visible extents of a byte range of the file.
+     * Returns the visible extents within a byte range of the file.
      *
-     * @param from first byte
-     * @param to one after the last byte
+     * @param from start offset, inclusive
+     * @param to end offset, exclusive
      */
     public static List<Extent> between(List<FileChunk> chunks, long from, long to) {
         List<Candidate> candidates = new ArrayList<>(chunks.size());
@@ -76,14 +76,14 @@ public final class VisibleChunks {
         return sweep(candidates, from, to);
     }
 
-    /** All chunks of which no byte is visible, empty ones included, in the order of the list. Never contains manifests. */
+    /** Returns the chunks with no visible bytes, including empty chunks, in list order. Never includes manifests. */
     public static List<FileChunk> hidden(List<FileChunk> chunks) {
         Set<FileChunk> visible = Collections.newSetFromMap(new IdentityHashMap<>());
         of(chunks).forEach(extent -> visible.add(extent.chunk));
         return chunks.stream().filter(chunk -> !chunk.getIsChunkManifest() && !visible.contains(chunk)).toList();
     }
 
-    /** One after the last byte that a chunk covers in its file; saturates. */
+    /** Returns the exclusive end offset of a chunk in its file, saturating on overflow. */
     static long endOf(FileChunk chunk) {
         // The size is unsigned on the wire.
         long end = chunk.getOffset() + chunk.getSize();
@@ -91,8 +91,8 @@ public final class VisibleChunks {
     }
 
     /**
-     * Sweeps over the starts and ends of the chunks; a priority queue has those that cover the current range, the
-     * newest first.
+     * Runs a sweep line over the chunk boundaries. A priority queue holds the chunks covering the current range, newest
+     * first.
      */
     private static List<Extent> sweep(List<Candidate> byStart, long from, long to) {
         long[] boundaries = boundaries(byStart, from, to);

@@ -3,27 +3,29 @@ package dev.kelpfs.chunks;
 import dev.kelpfs.client.Placement;
 
 /**
- * Parameters for storing a stream as chunks. Immutable; each {@code with} method gives a changed copy.
+ * Parameters for storing a stream as chunks. Immutable; each {@code with} method returns a modified copy.
  *
- * @param placement constraints for the volumes
+ * @param placement volume placement constraints
  * @param offset offset of the stream in the file
- * @param modifiedTsNs time of the write in nanoseconds since 1970; greater than that of any chunk which the stream overwrites
- * @param expectedBytes length of the stream, -1 if unknown; only a hint for buffers
- * @param inlineBelowBytes a shorter stream is not stored, but returned for its entry; 0 for none
- * @param format size and form of the chunks
+ * @param modifiedTsNs write time in nanoseconds since the epoch; must be later than that of any chunk the stream
+ *     overwrites
+ * @param expectedBytes the stream length, or -1 if unknown; only a hint for buffer sizing
+ * @param inlineBelowBytes streams shorter than this are returned for inlining in the entry instead of being stored; 0
+ *     disables inlining
+ * @param format chunk size and encoding
  */
 public record WritePlan(
         Placement placement, long offset, long modifiedTsNs, long expectedBytes, int inlineBelowBytes, Format format) {
     /**
-     * Size and form of the chunks.
+     * Chunk size and encoding.
      *
-     * @param chunkBytes largest chunk
-     * @param mime media type of the file, which decides about compression; empty if unknown
-     * @param encrypted whether chunks are encrypted; each has its own key, which is stored in the entry
-     * @param synced whether all replicas sync the data before it is acknowledged
+     * @param chunkBytes the maximum chunk size
+     * @param mime the file's media type, which determines compression; empty if unknown
+     * @param encrypted whether chunks are encrypted, each with its own key stored in the entry
+     * @param synced whether all replicas must sync the data before it is acknowledged
      */
     public record Format(int chunkBytes, String mime, boolean encrypted, boolean synced) {
-        /** Chunks of 4 MiB. */
+        /** The default format, with 4 MiB chunks. */
         public static final Format DEFAULT = new Format(4 << 20, "", false, false);
 
         public Format {
@@ -35,7 +37,7 @@ public record WritePlan(
         if (offset < 0) throw new IllegalArgumentException("offset must not be negative, got " + offset);
     }
 
-    /** A whole file of unknown length, in chunks of 4 MiB. */
+    /** Returns a plan for a whole file of unknown length, with 4 MiB chunks. */
     public static WritePlan of(Placement placement, long modifiedTsNs) {
         return new WritePlan(placement, 0, modifiedTsNs, -1, 0, Format.DEFAULT);
     }

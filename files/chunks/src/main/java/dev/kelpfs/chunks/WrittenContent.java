@@ -5,15 +5,15 @@ import dev.kelpfs.wire.filer.FileChunk;
 import java.util.List;
 
 /**
- * Stored content that no entry has yet.
+ * Stored content that is not yet referenced by an entry.
  *
- * @param chunks in the order of the file; none for a stream without bytes
- * @param inline the whole content if it is to be stored in the entry; there are no chunks then
- * @param bytes length of the content
- * @param md5 digest of the content, 16 bytes
+ * @param chunks the chunks in file order; none for an empty stream
+ * @param inline the entire content if it is to be stored in the entry, in which case there are no chunks
+ * @param bytes the content length
+ * @param md5 the 16-byte content digest
  */
 public record WrittenContent(List<FileChunk> chunks, ByteString inline, long bytes, ByteString md5) {
-    /** Of a file without content. It has no digest. */
+    /** The content of an empty file, which has no digest. */
     public static final WrittenContent NOTHING = new WrittenContent(List.of(), 0, ByteString.EMPTY);
 
     public WrittenContent {

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Files of very many chunks keep lists of them in chunks. */
+/** Tests manifest chunks, which hold the chunk lists of files with very many chunks. */
 class ChunkManifestsTest {
     private final MemoryChunkStore store = new MemoryChunkStore();
     private final ChunkMemory memory = new ChunkMemory(64 << 20);
@@ -63,7 +63,7 @@ class ChunkManifestsTest {
         }
     }
 
-    /** A mount reads a file of 20 GB in 10,000 parts. */
+    /** A mount reads a 20 GB file in 10,000 range reads. */
     @Test
     void partsOfAFileNeedTheSameManifestOnce() throws IOException {
         FileChunk data = write(WritePlan.of(Placement.DEFAULT, 5), 1, 2, 3, 4);

@@ -25,7 +25,7 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What is written comes back: in any part, compressed and encrypted, with little memory. */
+/** Tests write and read round trips: arbitrary ranges, compression, encryption and low memory. */
 class ChunksRoundTripTest {
     private static final int CHUNK = 10_000;
 

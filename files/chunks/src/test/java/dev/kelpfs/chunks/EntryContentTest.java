@@ -9,9 +9,9 @@ import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.filer.RemoteEntry;
 import org.junit.jupiter.api.Test;
 
-/** Sizes and tags, as clients of SeaweedFS know them. */
+/** Tests that sizes and ETags match what SeaweedFS clients expect. */
 class EntryContentTest {
-    /** Base64 of the MD5 of "one" and "two". */
+    /** Base64-encoded MD5 digests of "one" and "two". */
     private static final String ONE = "+XxdKZQb+xsv2rCHSQargg==";
     private static final String TWO = "uKn3Fdu2T9XFbneDxoIKYQ==";
 

@@ -14,11 +14,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.GZIPInputStream;
 
-/** Volume servers in memory. A write fails when its turn has come; streams that are open are counted. */
+/** An in-memory stand-in for volume servers. Can fail a chosen write, and counts open streams. */
 final class MemoryChunkStore implements ChunkStore {
     final Map<FileId, StoredForm> chunks = new ConcurrentHashMap<>();
     final AtomicInteger open = new AtomicInteger();
-    /** The number of the write that fails, from 1; 0 for none. */
+    /** One-based number of the write to fail, or 0 for none. */
     volatile int failingWrite;
 
     private final AtomicInteger writes = new AtomicInteger();

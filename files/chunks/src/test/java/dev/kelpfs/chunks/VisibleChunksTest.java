@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The newest chunk that covers a byte is the visible one. */
+/** Tests that each byte is read from the newest chunk that covers it. */
 class VisibleChunksTest {
     private static final int FILE_BYTES = 40;
     private static final int NOTHING = -1;
@@ -78,7 +78,7 @@ class VisibleChunksTest {
         return chunks;
     }
 
-    /** The definition: for each byte, which place in the list it comes from. */
+    /** Reference implementation. Returns, for each byte, the list index of the chunk that it comes from. */
     private static int[] byteByByte(List<FileChunk> chunks) {
         int[] owners = new int[FILE_BYTES];
         for (int at = 0; at < FILE_BYTES; at++) {

@@ -9,14 +9,17 @@ import dev.kelpfs.wire.filer.FileChunk;
 import java.util.Optional;
 
 /**
- * Converts between the two forms of a chunk's id: {@code file_id} is text ({@code 3,01637037d6}), {@code fid} has the
- * same as numbers. The filer stores numbers; clients send either and expect both. Source: docs/protocol/filer.md,
+ * Converts between the two forms of a chunk id: the text {@code file_id} ({@code 3,01637037d6}) and the numeric
+ * {@code fid}. The filer stores the numeric form; clients send either and expect both. Source: docs/protocol/filer.md,
  * Chunks.
  */
 public final class ChunkIds {
     private ChunkIds() {}
 
-    /** The id of a chunk; the text is used if both forms are present. Empty if there is none or the text is invalid. */
+    /**
+     * Returns a chunk's id, preferring the text form if both are present. Returns empty if there is no id or the text
+     * is invalid.
+     */
     public static Optional<FileId> of(FileChunk chunk) {
         if (chunk.getFileId().isEmpty()) return chunk.hasFid() ? Optional.of(read(chunk.getFid())) : Optional.empty();
         try {
@@ -26,7 +29,7 @@ public final class ChunkIds {
         }
     }
 
-    /** The entry with the ids of all chunks as numbers. Invalid ids stay as text. */
+    /** Returns the entry with all chunk ids in numeric form. Invalid ids remain as text. */
     public static Entry inNumbers(Entry entry) {
         Entry.Builder changed = null;
         for (int i = 0; i < entry.getChunksCount(); i++) {
@@ -38,7 +41,7 @@ public final class ChunkIds {
         return changed == null ? entry : changed.build();
     }
 
-    /** The entry with the ids of all chunks in both forms. */
+    /** Returns the entry with all chunk ids in both forms. */
     public static Entry withText(Entry entry) {
         if (entry.getChunksCount() == 0) return entry;
         Entry.Builder changed = entry.toBuilder();
@@ -69,7 +72,7 @@ public final class ChunkIds {
         }
     }
 
-    /** An id as numbers. */
+    /** Converts an id to its numeric wire form. */
     public static dev.kelpfs.wire.filer.FileId toWire(FileId id) {
         return dev.kelpfs.wire.filer.FileId.newBuilder()
                 .setVolumeId(id.volume().bits()).setFileKey(id.key().bits()).setCookie(id.cookie().bits()).build();

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Extended attributes in which S3 gateways keep what describes the content of an object: its ETag, checksums and parts. Pure.
+ * The extended attributes in which S3 gateways describe an object's content: ETag, checksums and parts. Stateless.
  *
- * <p>Source: docs/protocol/s3.md, Attributes of objects.
+ * <p>Source: docs/protocol/s3.md, Object attributes.
  */
 public final class ContentAttributes {
     private static final List<String> PREFIXES = List.of("seaweed-x-amz-etag", "x-seaweedfs-checksum-", "x-seaweedfs-multipart-",
@@ -16,8 +16,8 @@ public final class ContentAttributes {
     private ContentAttributes() {}
 
     /**
-     * Removes them from a file whose content changes otherwise than by a gateway. Else caches would take the new content for the old one,
-     * and clients that verify checksums would refuse it.
+     * Removes these attributes from a file whose content is modified outside a gateway. Otherwise caches would mistake
+     * the new content for the old, and clients that verify checksums would reject it.
      */
     public static Entry.Builder remove(Entry.Builder file) {
         for (String name : List.copyOf(file.getExtendedMap().keySet())) {

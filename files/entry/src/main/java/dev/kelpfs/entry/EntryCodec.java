@@ -5,8 +5,8 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 
 /**
- * Encodes entries for stores: the serialized message without its name, which is part of the key. All stores use this
- * format, including those of SeaweedFS. Source: docs/protocol/filer.md, Stored entries.
+ * Encodes entries for metadata stores as the serialized message without its name, which is part of the key. All stores
+ * use this format, including SeaweedFS's. Source: docs/protocol/filer.md, Stored entries.
  */
 public final class EntryCodec {
     private EntryCodec() {}
@@ -15,14 +15,18 @@ public final class EntryCodec {
         return entry.toBuilder().clearName().build().toByteArray();
     }
 
-    /** An entry as it is when it is read again. */
+    /** Returns the entry as it would be read back from the store. */
     public static Entry asRead(String name, Entry entry) {
         boolean isDirectory = (entry.getAttributes().getFileMode() & EntryMode.DIRECTORY) != 0;
         if (entry.getIsDirectory() == isDirectory && entry.getName().equals(name)) return entry;
         return entry.toBuilder().setName(name).setIsDirectory(isDirectory).build();
     }
 
-    /** @throws IOException if the bytes are damaged */
+    /**
+     * Decodes a stored entry.
+     *
+     * @throws IOException if the bytes are corrupt
+     */
     public static Entry decode(String name, byte[] stored) throws IOException {
         try {
             return asRead(name, Entry.parseFrom(stored));

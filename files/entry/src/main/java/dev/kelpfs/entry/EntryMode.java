@@ -3,8 +3,8 @@ package dev.kelpfs.entry;
 import dev.kelpfs.wire.filer.Entry;
 
 /**
- * Bits of {@code attributes.file_mode}. The low nine are the permissions; kind and special bits are those of Go's file modes, not
- * those of POSIX. Source: docs/protocol/filer.md, File mode.
+ * The bits of {@code attributes.file_mode}. The low nine are the permissions; the type and special bits follow Go's
+ * file modes rather than POSIX. Source: docs/protocol/filer.md, File mode.
  */
 public final class EntryMode {
     public static final int DIRECTORY = 1 << 31;
@@ -16,17 +16,17 @@ public final class EntryMode {
     public static final int SETGID = 1 << 22;
     public static final int CHARACTER_DEVICE = 1 << 21;
     public static final int STICKY = 1 << 20;
-    /** Execute permission for everybody, which allows searching a directory. */
+    /** Execute permission for owner, group and others, which makes a directory searchable. */
     public static final int SEARCHABLE = 0111;
 
     private EntryMode() {}
 
-    /** Whether the entry is a directory, which only the mode decides. */
+    /** Returns whether the entry is a directory, based solely on its mode. */
     public static boolean isDirectory(Entry entry) {
         return (entry.getAttributes().getFileMode() & DIRECTORY) != 0;
     }
 
-    /** The mode as {@code ls -l} shows it, such as {@code drwxr-xr-x}. */
+    /** Formats a mode like {@code ls -l}, for example {@code drwxr-xr-x}. */
     public static String text(int mode) {
         StringBuilder text = new StringBuilder(10).append(kind(mode));
         for (int bit = 8; bit >= 0; bit--) text.append((mode >> bit & 1) == 0 ? '-' : "xwr".charAt(bit % 3));

@@ -1,13 +1,17 @@
 package dev.kelpfs.entry;
 
 /**
- * An absolute path, split for requests. The root is the entry without a name in the directory without a name, as filers keep it.
+ * An absolute path split into directory and name for use in requests. The root has an empty name, as filers store it.
  *
- * @param directory path of the parent, "/" for entries of the root
- * @param name last part of the path; empty for the root
+ * @param directory the parent path; "/" for entries in the root
+ * @param name the last path component; empty for the root
  */
 public record EntryName(String directory, String name) {
-    /** @throws IllegalArgumentException unless the path begins with a slash */
+    /**
+     * Splits a path.
+     *
+     * @throws IllegalArgumentException if the path does not start with a slash
+     */
     public static EntryName of(String path) {
         if (!path.startsWith("/")) throw new IllegalArgumentException("filer path must start with /, got \"" + path + "\"");
         int end = path.length();

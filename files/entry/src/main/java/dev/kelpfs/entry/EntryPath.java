@@ -1,12 +1,13 @@
 package dev.kelpfs.entry;
 
 /**
- * The absolute path of a file or directory, such as {@code /pictures/cat.jpg}. It is checked once, here: every name has 1 to
- * {@value #MAX_NAME_BYTES} bytes of UTF-8, is neither {@code .} nor {@code ..}, and holds neither a slash nor NUL. Immutable.
+ * The absolute path of a file or directory, such as {@code /pictures/cat.jpg}. Validated once, on creation: each name
+ * is 1 to {@value #MAX_NAME_BYTES} bytes of UTF-8, is neither {@code .} nor {@code ..}, and contains no slash or NUL.
+ * Immutable.
  */
 public final class EntryPath implements Comparable<EntryPath> {
     public static final int MAX_NAME_BYTES = 255;
-    /** Length of the whole path. Limits the work of one request, which locks and looks up every parent directory. */
+    /** Maximum path length. Bounds the cost of a request, which locks and looks up every parent directory. */
     public static final int MAX_BYTES = 8192;
     public static final EntryPath ROOT = new EntryPath("/");
 
@@ -17,9 +18,9 @@ public final class EntryPath implements Comparable<EntryPath> {
     }
 
     /**
-     * Parses an absolute path. One trailing slash is ignored.
+     * Parses an absolute path, ignoring one trailing slash.
      *
-     * @throws EntryPathException if it is invalid; the message says why
+     * @throws EntryPathException if the path is invalid; the message gives the reason
      */
     public static EntryPath parse(String text) {
         if (text.isEmpty() || text.charAt(0) != '/') throw new EntryPathException("path must start with a slash, got \"" + text + "\"");
@@ -37,8 +38,8 @@ public final class EntryPath implements Comparable<EntryPath> {
     }
 
     /**
-     * The path of a name in a directory, as in gRPC requests: the name may contain slashes; if it is empty, the path is
-     * that of the directory.
+     * Joins a directory and a name as given in gRPC requests. The name may contain slashes; if it is empty, the result
+     * is the directory itself.
      *
      * @throws EntryPathException if the path is invalid
      */
@@ -47,20 +48,24 @@ public final class EntryPath implements Comparable<EntryPath> {
         return parse(directory.endsWith("/") ? directory + name : directory + "/" + name);
     }
 
-    /** @throws EntryPathException if the name is invalid */
+    /**
+     * Returns the path of a child entry.
+     *
+     * @throws EntryPathException if the name is invalid
+     */
     public EntryPath child(String name) {
         if (name.indexOf('/') >= 0) throw new EntryPathException("name must not contain a slash, got \"" + name + "\"");
         checkedBytes(name, 0, name.length());
         return new EntryPath(isRoot() ? "/" + name : text + "/" + name);
     }
 
-    /** The parent directory; that of the root is the root. */
+    /** Returns the parent directory. The root is its own parent. */
     public EntryPath parent() {
         int slash = text.lastIndexOf('/');
         return slash <= 0 ? ROOT : new EntryPath(text.substring(0, slash));
     }
 
-    /** The last component; empty for the root. */
+    /** Returns the last component, or an empty string for the root. */
     public String name() {
         return text.substring(text.lastIndexOf('/') + 1);
     }
@@ -69,24 +74,24 @@ public final class EntryPath implements Comparable<EntryPath> {
         return text.length() == 1;
     }
 
-    /** Whether this path is below a directory, at any depth. No path is below itself. */
+    /** Returns whether this path is a descendant of the directory, at any depth. A path is not below itself. */
     public boolean isBelow(EntryPath directory) {
         if (directory.isRoot()) return !isRoot();
         int length = directory.text.length();
         return text.length() > length && text.charAt(length) == '/' && text.startsWith(directory.text);
     }
 
-    /** Whether this is the path of an entry of a directory, and not of one further below. */
+    /** Returns whether this path is a direct child of the directory. */
     public boolean isIn(EntryPath directory) {
         return isBelow(directory) && text.lastIndexOf('/') == (directory.isRoot() ? 0 : directory.text.length());
     }
 
-    /** The new path after {@code from}, which is this path or a parent of it, was renamed to {@code to}. */
+    /** Returns this path after renaming {@code from}, which is this path or an ancestor, to {@code to}. */
     public EntryPath moved(EntryPath from, EntryPath to) {
         return new EntryPath(to.text + text.substring(from.text.length()));
     }
 
-    /** @return the number of bytes of a name in UTF-8 */
+    /** Validates a name and returns its length in UTF-8 bytes. */
     private static int checkedBytes(String text, int from, int to) {
         if (from == to) throw new EntryPathException("path contains an empty name: \"" + text + "\"");
         int bytes = 0;
@@ -126,7 +131,7 @@ public final class EntryPath implements Comparable<EntryPath> {
         return text.hashCode();
     }
 
-    /** The path as text, without a trailing slash unless it is the root. */
+    /** Returns the path as a string, with no trailing slash except for the root. */
     @Override
     public String toString() {
         return text;

@@ -1,6 +1,6 @@
 package dev.kelpfs.entry;
 
-/** An invalid path. The message says what was expected and what was given. */
+/** Thrown for an invalid path. The message states the expected and actual value. */
 public final class EntryPathException extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
 
@@ -19,7 +19,7 @@ public final class EntryPathException extends IllegalArgumentException {
         return new EntryPathException(message, true);
     }
 
-    /** Whether the path is only too long, which protocols report differently. */
+    /** Returns whether the only problem is the length, which protocols report as a separate error. */
     public boolean isTooLong() {
         return tooLong;
     }

@@ -3,24 +3,24 @@ package dev.kelpfs.entry;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 
-/** Decides whether an entry has expired. Pure. Source: docs/protocol/filer.md, Time to live. */
+/** Decides whether an entry has expired. Stateless. Source: docs/protocol/filer.md, TTL. */
 public final class Expiry {
-    /** Marks objects of the S3 gateway, whose TTL starts again with every change. */
+    /** Marks S3 gateway objects, whose TTL restarts on every modification. */
     public static final String GATEWAY_MARKER = "X-Seaweedfs-Expires-S3";
-    /** Marks versions of an object, which are removed by lifecycle rules, not by their TTL. */
+    /** Marks object versions, which are removed by lifecycle rules rather than by TTL. */
     public static final String VERSION_KEY = "Seaweed-X-Amz-Version-Id";
 
     private Expiry() {}
 
-    /** Whether the entry has expired at that time, so that it must be treated as missing. */
+    /** Returns whether the entry has expired at the given time and must be treated as missing. */
     public static boolean isExpired(Entry entry, long nowSeconds) {
         return endSeconds(entry) <= nowSeconds;
     }
 
     /**
-     * For stores that remove entries by themselves.
+     * Returns the remaining lifetime, for stores with native expiry.
      *
-     * @return after how many seconds the entry expires, at least 1; 0 for never
+     * @return the seconds until the entry expires (at least 1), or 0 if it never expires
      */
     public static int secondsLeft(Entry entry, long nowSeconds) {
         long end = endSeconds(entry);
@@ -35,7 +35,7 @@ public final class Expiry {
         return begin + attributes.getTtlSec();
     }
 
-    /** Whether its expiry causes a deletion event. */
+    /** Returns whether the entry is an S3 gateway object, whose expiry emits a delete event. */
     public static boolean isGatewayObject(Entry entry) {
         return entry.containsExtended(GATEWAY_MARKER);
     }

@@ -5,12 +5,13 @@ import dev.kelpfs.wire.filer.Entry;
 import java.util.Optional;
 
 /**
- * Directories that nobody made, above files whose writers set {@code skip_check_parent_directory}. Listings and walks show them: backups
- * and checks of all files would miss the files below otherwise, and their data would count as unused. For calls that look one entry up,
- * or create it exclusively, they do not exist, as those writers expect. Source: docs/protocol/filer.md, Directories and buckets.
+ * Directories that were never explicitly created, above files written with {@code skip_check_parent_directory}.
+ * Listings and walks include them; otherwise backups and full scans would miss the files beneath, and their data would
+ * be considered unused. Single-entry lookups and exclusive creates treat them as nonexistent, as those writers expect.
+ * Source: docs/protocol/filer.md, Directories and buckets.
  */
 public final class ImpliedDirectory {
-    /** Extended attribute with the path of the directory. */
+    /** Extended attribute that holds the directory's path. */
     private static final String KEY = "Kelp-Implied-Directory";
 
     private ImpliedDirectory() {}
@@ -19,22 +20,25 @@ public final class ImpliedDirectory {
         return entry.containsExtended(KEY);
     }
 
-    /** The directory as one that nobody made. */
+    /** Returns the directory marked as implied. */
     public static Entry mark(EntryPath path, Entry directory) {
         return directory.toBuilder().putExtended(KEY, ByteString.copyFromUtf8(path.toString())).build();
     }
 
-    /** An entry as it was stored at a path. Who renames such a directory knows it, so it is an ordinary one at its new place. */
+    /**
+     * Returns a stored entry as seen at the given path. Renaming an implied directory makes it explicit, so it is a
+     * regular directory at its new path.
+     */
     public static Entry at(EntryPath path, Entry stored) {
         return is(stored) && !stored.getExtendedOrThrow(KEY).toStringUtf8().equals(path.toString()) ? unmark(stored) : stored;
     }
 
-    /** The directory as one that somebody made. */
+    /** Returns the directory marked as explicitly created. */
     public static Entry unmark(Entry entry) {
         return is(entry) ? entry.toBuilder().removeExtended(KEY).build() : entry;
     }
 
-    /** Without such a directory. */
+    /** Filters out an implied directory. */
     public static Optional<Entry> hide(Optional<Entry> entry) {
         return entry.filter(found -> !is(found));
     }

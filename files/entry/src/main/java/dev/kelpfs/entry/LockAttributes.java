@@ -3,14 +3,15 @@ package dev.kelpfs.entry;
 import java.util.Set;
 
 /**
- * Extended attributes in which S3 gateways keep how long an object must stay. They belong to that object, not to copies of it.
+ * The extended attributes in which S3 gateways store an object's retention settings. They apply to that object only,
+ * not to its copies.
  *
- * <p>Source: docs/protocol/s3.md, Object lock.
+ * <p>Source: docs/protocol/s3.md, Object Lock.
  */
 public final class LockAttributes {
     /** {@code GOVERNANCE} or {@code COMPLIANCE}. */
     public static final String MODE = "Seaweed-X-Amz-Object-Lock-Mode";
-    /** The end of the retention, in seconds since 1970. */
+    /** The end of the retention period, in seconds since the epoch. */
     public static final String UNTIL = "Seaweed-X-Amz-Retention-Until-Date";
     /** {@code ON} or {@code OFF}. */
     public static final String HOLD = "Seaweed-X-Amz-Legal-Hold";

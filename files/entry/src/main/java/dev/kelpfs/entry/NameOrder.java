@@ -2,7 +2,7 @@ package dev.kelpfs.entry;
 
 import java.util.Comparator;
 
-/** The order of names in a directory: that of their bytes in UTF-8, which is the order of their code points. */
+/** Orders the names in a directory by their UTF-8 bytes, which is equivalent to code point order. */
 public final class NameOrder implements Comparator<String> {
     public static final NameOrder BY_BYTES = new NameOrder();
 
@@ -15,7 +15,7 @@ public final class NameOrder implements Comparator<String> {
             char a = one.charAt(i);
             char b = other.charAt(i);
             if (a == b) continue;
-            // Surrogates would sort before the characters from U+E000 on, although their code points are larger.
+            // Surrogates would otherwise sort before U+E000 and above, although their code points are larger.
             boolean isLarge = Character.isSurrogate(a);
             return isLarge == Character.isSurrogate(b) ? Character.compare(a, b) : isLarge ? 1 : -1;
         }

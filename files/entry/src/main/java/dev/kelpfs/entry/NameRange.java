@@ -3,15 +3,16 @@ package dev.kelpfs.entry;
 /**
  * A range of names in a directory.
  *
- * @param from first name, in byte order; need not exist; empty to start at the beginning
+ * @param from the first name in byte order, which need not exist; empty to start at the beginning
  * @param inclusive whether {@code from} itself is included
- * @param prefix prefix of the names; empty for all
- * @param expected how many names the reader will probably take, so that a store which reads in pages reads no others; 0 if that is unknown
+ * @param prefix the name prefix; empty matches all names
+ * @param expected how many names the reader is likely to consume, so that a paging store avoids over-fetching; 0 if
+ *     unknown
  */
 public record NameRange(String from, boolean inclusive, String prefix, int expected) {
     public static final NameRange ALL = new NameRange("", false, "");
 
-    /** A range of which an unknown number of names is taken. */
+    /** Creates a range with no size hint. */
     public NameRange(String from, boolean inclusive, String prefix) {
         this(from, inclusive, prefix, 0);
     }
@@ -24,12 +25,12 @@ public record NameRange(String from, boolean inclusive, String prefix, int expec
         return new NameRange("", false, prefix);
     }
 
-    /** The rest of the range after a name. */
+    /** Returns the remainder of the range after the given name. */
     public NameRange continuedAfter(String name) {
         return new NameRange(name, false, prefix);
     }
 
-    /** The same range for a reader that will probably take so many names. */
+    /** Returns this range with a hint of how many names the reader is likely to consume. */
     public NameRange expecting(long names) {
         return new NameRange(from, inclusive, prefix, (int) Math.max(0, Math.min(Integer.MAX_VALUE, names)));
     }

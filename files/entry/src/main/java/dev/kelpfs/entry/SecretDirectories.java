@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Directories of a filer with keys: of users, remote storages and encryption, and the changes that filers of SeaweedFS have logged of them.
- * Whoever shows files shows these to administrators alone.
+ * The filer directories that contain secrets: user credentials, remote storage keys, encryption keys, and the SeaweedFS
+ * change log entries for them. Any component that exposes files must restrict these to administrators.
  */
 public final class SecretDirectories {
     public static final List<EntryPath> ALL = Stream.of(
@@ -13,16 +13,16 @@ public final class SecretDirectories {
 
     private SecretDirectories() {}
 
-    /** Whether a path is one of them, or in one. */
+    /** Returns whether a path is a secret directory or lies beneath one. */
     public static boolean hold(EntryPath path) {
-        // Called for every request, for which a stream takes as long as reading the file.
+        // Runs on every request; a stream would take as long as reading the file.
         for (EntryPath secret : ALL) {
             if (path.equals(secret) || path.isBelow(secret)) return true;
         }
         return false;
     }
 
-    /** Those that are below a path. */
+    /** Returns the secret directories beneath a path. */
     public static List<EntryPath> below(EntryPath path) {
         return ALL.stream().filter(secret -> secret.isBelow(path)).toList();
     }

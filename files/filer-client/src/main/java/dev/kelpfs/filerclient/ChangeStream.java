@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the change events of a filer, in order, from a given time on. One thread reads; any thread may close it. Flow
- * control limits the memory if the reader is slow.
+ * Reads a filer's change events in order, starting at a given time. Supports a single reader thread, but may be closed
+ * from any thread. Flow control bounds memory use if the reader is slow.
  *
  * <p>Source: docs/protocol/filer.md, Subscriptions.
  */
@@ -38,10 +38,11 @@ public final class ChangeStream implements AutoCloseable {
     }
 
     /**
-     * Waits for the next response. It has one event and, if the request allows batches, further ones in {@code events}.
+     * Blocks until the next response arrives. It contains one event, plus more in {@code events} if the request allows
+     * batching.
      *
      * @return empty if the stream has ended, as it does at {@code until_ns}
-     * @throws FilerException if the connection was lost, the filer refused, or the stream was closed
+     * @throws FilerException if the connection was lost, the filer rejected the request, or the stream was closed
      */
     public Optional<SubscribeMetadataResponse> next() throws FilerException {
         try {
@@ -51,7 +52,7 @@ public final class ChangeStream implements AutoCloseable {
         }
     }
 
-    /** Ends the stream, also while a reader waits. */
+    /** Closes the stream, even if a reader is blocked. */
     @Override
     public void close() {
         call.cancel(null);

@@ -22,8 +22,8 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Changes with conditions that the filer checks atomically. Refusals are returned in the outcome. Only filers of Kelp
- * support these requests. Safe for all threads.
+ * Changes with preconditions that the filer checks atomically. Rejections are returned in the outcome. Only Kelp filers
+ * support these requests. Thread-safe.
  *
  * <p>Source: docs/protocol/filer.md, Conditional changes.
  */
@@ -43,27 +43,27 @@ public final class ConditionalChanges {
                         ? creations.call(filer.getChannel(), request, nanosLeft(filer)) : entries(filer).create(request));
     }
 
-    /** Moves a file, or a directory with all its entries, in one step. */
+    /** Atomically moves a file or an entire directory tree. */
     public EntryOutcome rename(ConditionalRename request) throws FilerException {
         return calls.call("rename of " + request.getFrom() + " to " + request.getTo(), Repeat.UNSAFE,
                 (filer, address) -> entries(filer).rename(request));
     }
 
-    /** Appends data to a file with a single writer. */
+    /** Appends data to a file that has a single writer. */
     public EntryOutcome write(ContentWrite request) throws FilerException {
         return certain("write to " + request.getPath(), request.getLast() ? Repeat.UNSAFE : Repeat.SAFE,
                 (filer, address) -> entries(filer).write(request));
     }
 
-    /** Changes parts of a file or directory. It is sent again if its response was lost, unless it appends. */
+    /** Partially updates a file or directory. Retried if the response is lost, unless it appends. */
     public EntryOutcome modify(EntryModification request) throws FilerException {
         return calls.call("modification of " + request.getPath(), repeat(request), (filer, address) -> modify(filer, request));
     }
 
     /**
-     * The same for callers that delete their new chunks after a refusal.
+     * Like {@link #modify}, but for callers that delete their new chunks after a rejection.
      *
-     * @throws FilerException also for a refusal after an attempt without response, which may have taken effect
+     * @throws FilerException also if the rejection follows an attempt that got no response and may have taken effect
      */
     public EntryOutcome modifyCertainly(EntryModification request) throws FilerException {
         return certain("modification of " + request.getPath(), repeat(request), (filer, address) -> modify(filer, request));
@@ -78,7 +78,7 @@ public final class ConditionalChanges {
         return request.hasAppendedAt() ? Repeat.UNSAFE : Repeat.SAFE;
     }
 
-    /** A refusal that is returned says that nothing was changed. */
+    /** Sends a request and returns a rejection only if it guarantees that nothing was changed. */
     private EntryOutcome certain(String what, Repeat repeat, FilerCalls.Request<EntryOutcome> request) throws FilerException {
         int[] attempts = new int[1];
         EntryOutcome outcome = calls.call(what, repeat, (filer, address) -> {
@@ -91,22 +91,28 @@ public final class ConditionalChanges {
     }
 
     /**
-     * Reads and changes several entries in one step.
+     * Atomically reads and modifies several entries.
      *
-     * @param paths what to lock, as far as it is known in advance
-     * @throws FilerException if the filer refuses a change, or cannot be reached
-     * @throws IOException of the step; nothing was changed then
+     * @param paths the paths to lock, to the extent known in advance
+     * @throws FilerException if the filer rejects a change or is unreachable
+     * @throws IOException if the step throws it, in which case nothing was changed
      */
     public <T> T transact(Collection<String> paths, Transaction.Step<T> step) throws IOException {
         return transact(LockedPaths.newBuilder().addAllPaths(paths).build(), step);
     }
 
-    /** The same for S3 gateways, which check who may end a lock of an object in the mode GOVERNANCE. */
+    /**
+     * Like {@link #transact}, but for S3 gateways, which authorize bypassing a GOVERNANCE mode object lock themselves.
+     */
     public <T> T transactObjects(Collection<String> paths, Transaction.Step<T> step) throws IOException {
         return transact(LockedPaths.newBuilder().addAllPaths(paths).setEndsGovernance(true).build(), step);
     }
 
-    /** The same. @param signatures of the client, for the events of its changes */
+    /**
+     * Atomically reads and modifies several entries, tagging the resulting events.
+     *
+     * @param signatures the client's signatures to attach to the change events
+     */
     public <T> T transact(Collection<String> paths, Collection<Integer> signatures, Transaction.Step<T> step) throws IOException {
         return transact(LockedPaths.newBuilder().addAllPaths(paths).addAllSignatures(signatures).build(), step);
     }

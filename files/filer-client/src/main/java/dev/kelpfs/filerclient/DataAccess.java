@@ -1,15 +1,19 @@
 package dev.kelpfs.filerclient;
 
-/** How a client reaches the data of files. */
+/** How a client accesses file data. */
 public enum DataAccess {
-    /** At the addresses that volume servers and masters have in the cluster. */
+    /** Uses the cluster-internal addresses of volume servers and masters. */
     DIRECT,
-    /** At the public addresses of the volume servers. Masters are asked where volumes are. */
+    /** Uses the volume servers' public addresses. Volume locations are looked up on the masters. */
     PUBLIC_URLS,
-    /** Through the first filer, for clients that reach nothing else. All data passes it. */
+    /** Proxies all data through the first filer, for clients that cannot reach any other server. */
     THROUGH_FILER;
 
-    /** Parses the name that flags and settings use. @throws IllegalArgumentException if there is no such way */
+    /**
+     * Parses the name used in flags and settings.
+     *
+     * @throws IllegalArgumentException if the name is unknown
+     */
     public static DataAccess parse(String text) {
         return switch (text) {
             case "direct" -> DIRECT;

@@ -40,13 +40,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the data of files directly at the volume servers. The filer assigns the ids for new data, so that
- * its path rules for collection, replication and TTL apply. Safe for all threads.
+ * Reads and writes file data directly on the volume servers. The filer assigns the ids for new data, so its path rules
+ * for collection, replication and TTL apply. Thread-safe.
  */
 public final class FileData implements AutoCloseable {
-    /** Configuration files are stored in their entries, so that they can be read without volume servers. */
+    /** Configuration files are stored inline in their entries, so that they can be read without volume servers. */
     private static final String CONFIGURATION = "/etc/";
-    /** Default mode of files: read and write for owner and group. */
+    /** Default file mode: read and write for owner and group. */
     private static final int FILE_MODE = 0660;
 
     private final FilerClient filer;
@@ -57,7 +57,7 @@ public final class FileData implements AutoCloseable {
     private final SecureRandom random = new SecureRandom();
     private @Nullable Cluster cluster;
 
-    /** Settings of the cluster, loaded by the first request. */
+    /** Cluster settings and clients, loaded on the first request. */
     private record Cluster(KelpClient client, ChunkStore chunks, ChunkReader reader, GetFilerConfigurationResponse settings) {}
 
     FileData(FilerClient filer, FilerClientOptions options, Executor threads, Function<FileId, String> readTokens) {
@@ -74,12 +74,12 @@ public final class FileData implements AutoCloseable {
     }
 
     /**
-     * Opens a part of a file. Bytes that no chunk covers are zeros.
+     * Opens a byte range of a file. Bytes not covered by any chunk read as zeros.
      *
-     * @param offset first byte
-     * @param length number of bytes; the stream has exactly this many
-     * @return for one thread; a read fails if data is lost
-     * @throws IOException also if the content is only at a remote storage; see {@link FilerClient#withContent}
+     * @param offset offset of the first byte
+     * @param length the exact number of bytes in the stream
+     * @return a stream that is not thread-safe; reads fail if data is missing
+     * @throws IOException also if the content exists only in remote storage; see {@link FilerClient#withContent}
      */
     public InputStream open(Entry entry, long offset, long length) throws IOException {
         if (EntryContent.isRemoteOnly(entry)) {
@@ -92,25 +92,30 @@ public final class FileData implements AutoCloseable {
         return cluster().reader.open(entry.getChunksList(), offset, length);
     }
 
-    /** Stores a whole file where the rules of the filer want it. */
+    /** Stores a whole file, placed according to the filer's rules. */
     public Entry store(String path, InputStream content, Entry attributes) throws IOException {
         return store(path, content, attributes, Placement.DEFAULT);
     }
 
     /**
-     * Stores a whole file and then its entry, which replaces an older one. Readers see the old file or the new one. If the entry
-     * cannot be created, the data is deleted again.
+     * Stores a whole file and then its entry, replacing any existing entry. Readers see either the old file or the new
+     * one. If the entry cannot be created, the data is deleted.
      *
-     * @param content read to its end, and not closed
-     * @param attributes attributes and extended attributes for the entry; size, digest, and times that are 0 are filled in
-     * @param placement what is empty in it is left to the filer's rules for the path
-     * @return the entry as it was sent
+     * @param content read to the end but not closed
+     * @param attributes attributes and extended attributes for the entry; the size, digest and any zero timestamps are
+     *     filled in
+     * @param placement empty fields are determined by the filer's path rules
+     * @return the entry as sent to the filer
      */
     public Entry store(String path, InputStream content, Entry attributes, Placement placement) throws IOException {
         return store(path, content, attributes, placement, WriteCondition.getDefaultInstance());
     }
 
-    /** Stores a file if the path still is as the condition says. @throws FilerException PRECONDITION_FAILED if not */
+    /**
+     * Stores a file if the precondition on the path still holds.
+     *
+     * @throws FilerException PRECONDITION_FAILED if it does not
+     */
     public Entry storeIf(WriteCondition condition, String path, InputStream content, Entry attributes) throws IOException {
         return store(path, content, attributes, Placement.DEFAULT, condition);
     }
@@ -129,11 +134,11 @@ public final class FileData implements AutoCloseable {
     }
 
     /**
-     * Stores the content of a file where the rules of the filer want it, and then runs the step that makes an entry of it. If that is
-     * refused, the content is deleted again.
+     * Stores file content according to the filer's rules, then runs the step that creates its entry. If the entry is
+     * rejected, the content is deleted.
      *
-     * @param content read to its end, and not closed
-     * @param preparation checks the content when all of it is stored
+     * @param content read to the end but not closed
+     * @param preparation validates the content once it is fully stored
      */
     public <P, T> T write(
             String path, InputStream content, WriteTerms terms, ContentCommit.Preparation<P> preparation,
@@ -148,21 +153,24 @@ public final class FileData implements AutoCloseable {
         return new ChunkWriter(placed, memory, threads, random).write(content, plan, preparation, step);
     }
 
-    /** What the writer asks for; the filer adds the rules of the path when it assigns a file id. */
+    /** Returns the placement requested by the writer. The filer applies the path rules when it assigns a file id. */
     private static Placement placement(WriteTerms terms) {
         Place place = terms.place();
         return Placement.DEFAULT.inCollection(place.collection()).replicated(place.replication()).withTtl(terms.ttl().orElse(Ttl.NONE))
                 .onDisk(place.diskType()).inDataCenter(place.dataCenter()).inRack(place.rack()).onNode(place.dataNode());
     }
 
-    /** As filers do it for uploads over HTTP, apart from a size in their settings, which they do not tell. */
+    /**
+     * Returns the inlining threshold. Mirrors the filer's behavior for HTTP uploads, except for its configured size
+     * threshold, which it does not expose.
+     */
     private static int inlineBelowBytes(String path, WriteTerms terms) {
         boolean isInline = terms.inlining() == Inlining.WANTED || (terms.inlining() == Inlining.ALLOWED && path.startsWith(CONFIGURATION));
         return isInline ? WriteTerms.MAX_INLINE_BYTES : 0;
     }
 
     /**
-     * Calls the visitor with every chunk that holds data of a file: those of the entry, and those that its manifests list.
+     * Visits every chunk that holds data of a file: those in the entry and those listed in its manifests.
      *
      * @throws IOException if a manifest cannot be read
      */
@@ -171,26 +179,34 @@ public final class FileData implements AutoCloseable {
         else new ChunkManifests(cluster().chunks).visit(entry.getChunksList(), visitor);
     }
 
-    /** Whether some volume server has the data of a chunk. @throws IOException if none that holds its volume answers */
+    /**
+     * Returns whether any volume server has the chunk's data.
+     *
+     * @throws IOException if no server hosting its volume responds
+     */
     public boolean isStored(FileId chunk) throws IOException {
         return cluster().client.info(chunk).isPresent();
     }
 
-    /** Single chunks, in the form in which volume servers have them. @param path of the file that new chunks are for */
+    /**
+     * Returns a store for individual chunks in their raw stored form.
+     *
+     * @param path the file that new chunks belong to
+     */
     public ChunkStore chunks(String path) throws IOException {
         Cluster now = cluster();
         return new PlacedChunkStore(filer, now.client, now.chunks, path);
     }
 
     /**
-     * Stores bytes as one chunk that no entry names yet.
-     * It is not compressed: a volume server would have to inflate all of it for each part that is read.
+     * Stores bytes as a single chunk that no entry references yet. The chunk is not compressed, since a volume server
+     * would have to inflate all of it for every range read.
      *
-     * @param path of the file that it is for
-     * @param content must not change until the method has returned
-     * @param offset where in the file the bytes belong
-     * @param placement what is empty in it is left to the filer's rules for the path
-     * @param synced acknowledged only when the data is on the disks of all replicas
+     * @param path the file the chunk belongs to
+     * @param content must not be modified until this method returns
+     * @param offset offset of the bytes in the file
+     * @param placement empty fields are determined by the filer's path rules
+     * @param synced whether to acknowledge only once the data is on disk on all replicas
      */
     public FileChunk write(String path, byte[] content, long offset, Placement placement, boolean synced) throws IOException {
         Cluster now = cluster();
@@ -200,12 +216,13 @@ public final class FileData implements AutoCloseable {
     }
 
     /**
-     * Takes everything that volumes have got so far to the disks of all their replicas: one small synced write to each of them does that.
+     * Flushes all data written to the given volumes to disk on every replica, by issuing one small synced write per
+     * volume.
      *
-     * <p>Source: docs/storage.md, What is promised.
+     * <p>Source: docs/storage.md, Guarantees.
      *
-     * @param path of a file with data there
-     * @throws IOException if a volume takes no more writes
+     * @param path a file with data in those volumes
+     * @throws IOException if a volume no longer accepts writes
      */
     public void sync(String path, Collection<VolumeId> volumes) throws IOException {
         Cluster now = cluster();
@@ -216,10 +233,10 @@ public final class FileData implements AutoCloseable {
     }
 
     /**
-     * Copies the data of a chunk into a certain volume, under a new id.
+     * Copies a chunk's data into the given volume under a new id.
      *
-     * @param path of its file
-     * @return the chunk as it is there; no entry names it yet
+     * @param path the file the chunk belongs to
+     * @return the new chunk, which no entry references yet
      */
     public FileChunk copyTo(String path, FileChunk chunk, VolumeId volume) throws IOException {
         Cluster now = cluster();
@@ -235,17 +252,17 @@ public final class FileData implements AutoCloseable {
                 .setIsCompressed(chunk.getIsCompressed() && !chunk.getCipherKey().isEmpty()).build();
     }
 
-    /** The chunks that a manifest lists; they may be manifests in turn. */
+    /** Returns the chunks listed in a manifest, which may themselves be manifests. */
     public List<FileChunk> listedIn(FileChunk manifest) throws IOException {
         return new ChunkManifests(cluster().chunks).load(manifest);
     }
 
     /**
-     * Stores a new manifest in a certain volume.
+     * Stores a new manifest in the given volume.
      *
-     * @param path of its file
-     * @param old the manifest that it will replace
-     * @return the manifest; no entry names it yet
+     * @param path the file the manifest belongs to
+     * @param old the manifest it will replace
+     * @return the new manifest, which no entry references yet
      */
     public FileChunk storeManifest(String path, FileChunk old, List<FileChunk> chunks, VolumeId volume) throws IOException {
         Cluster now = cluster();
@@ -256,7 +273,7 @@ public final class FileData implements AutoCloseable {
         return ChunkManifests.store(chunks, new ChunkWriter(there, memory, threads, random), plan);
     }
 
-    /** Deletes the data of chunks that no entry names. */
+    /** Deletes the data of chunks that no entry references. */
     public void discard(Collection<FileChunk> chunks) throws IOException {
         new ChunkWriter(cluster().chunks, memory, threads, random).discard(chunks);
     }

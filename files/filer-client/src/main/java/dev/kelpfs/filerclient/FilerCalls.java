@@ -17,14 +17,14 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends requests to the filer that answered last, and to the next one if it cannot be reached. A request that may have reached a
- * filer is repeated only if that does no harm. Safe for all threads; every call blocks.
+ * Sends requests to the filer that last responded, failing over to the next one if it is unreachable. A request that
+ * may have reached a filer is retried only if it is idempotent. Thread-safe; all calls block.
  */
 final class FilerCalls {
     private static final long FIRST_WAIT_MILLIS = 100;
     private static final long MAX_WAIT_MILLIS = 3_000;
 
-    /** Whether a request may be sent again when nobody knows if the first one took effect. */
+    /** Whether a request may be retried when the outcome of the previous attempt is unknown. */
     enum Repeat { SAFE, UNSAFE }
 
     /** One request to one filer. */
@@ -35,7 +35,7 @@ final class FilerCalls {
 
     private final FilerClientOptions options;
     private final RpcChannels channels;
-    /** Index of the filer that answered last. */
+    /** Index of the filer that last responded. */
     private volatile int preferred;
     private final Outage outage;
 
@@ -45,7 +45,10 @@ final class FilerCalls {
         this.outage = new Outage(options.ticker());
     }
 
-    /** Like {@link #call(String, List, Repeat, Request)}, for a request without paths or one that only Kelp filers support. */
+    /**
+     * Like {@link #call(String, List, Repeat, Request)}, for a request without paths or one that only Kelp filers
+     * support.
+     */
     <A> A call(String what, Repeat repeat, Request<A> request) throws FilerException {
         return call(what, List.of(), repeat, request);
     }
@@ -94,12 +97,12 @@ final class FilerCalls {
         }
     }
 
-    /** The stream of responses to a request that is not limited in time. */
+    /** Returns a stub without a deadline, for streaming requests. */
     SeaweedFilerBlockingStub unlimited(ServerAddress filer) {
         return SeaweedFilerGrpc.newBlockingStub(channels.to(filer));
     }
 
-    /** The filer that answered last; at first, the first one of the list. */
+    /** Returns the filer that last responded; initially the first in the list. */
     ServerAddress preferred() {
         return options.filers().get(preferred);
     }

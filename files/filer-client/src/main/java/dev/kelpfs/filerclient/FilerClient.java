@@ -47,9 +47,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * A client of filers: finds, lists, creates, changes and deletes entries by path, and reads and writes their data.
- * Create one instance for the whole program; it is safe for all threads and every method blocks its caller, for a
- * bounded time. Close it at the end.
+ * A filer client that finds, lists, creates, updates and deletes entries by path, and reads and writes their data.
+ * Create one instance per application and close it on shutdown. Thread-safe; every method blocks for a bounded time.
  *
  * <pre>{@code
  * try (FilerClient filer = FilerClient.connect(FilerClientOptions.of(ServerAddress.parse("localhost:8888")))) {
@@ -59,8 +58,8 @@ import java.util.function.Function;
  * }
  * }</pre>
  *
- * <p>Idempotent requests are retried if their response was lost. This may overwrite a concurrent change of another
- * client; to prevent that, use the conditions of {@link CreateEntryRequest} and {@link UpdateEntryRequest}.
+ * <p>Idempotent requests are retried if their response is lost. A retry may overwrite another client's concurrent
+ * change; to prevent that, use the conditions of {@link CreateEntryRequest} and {@link UpdateEntryRequest}.
  */
 public final class FilerClient implements AutoCloseable {
     private static final int MAX_FETCH_HOURS = 6;
@@ -86,35 +85,36 @@ public final class FilerClient implements AutoCloseable {
         this.data = new FileData(this, options, threads, readTokens);
     }
 
-    /** Makes a client. Nothing is sent before the first request. */
+    /** Creates a client. Nothing is sent until the first request. */
     public static FilerClient connect(FilerClientOptions options) {
         return connect(options, id -> "");
     }
 
     /**
-     * The same for servers that have the key for tokens to read.
+     * Creates a client for a server that holds the read token signing key.
      *
-     * @param readTokens signs a token for a file; if that is empty, masters are asked for one when it is needed
+     * @param readTokens signs a token for a file; if it returns an empty string, a token is requested from a master
+     *     when needed
      */
     public static FilerClient connect(FilerClientOptions options, Function<FileId, String> readTokens) {
         return new FilerClient(options, readTokens);
     }
 
-    /** The data of files. */
+    /** Returns the accessor for file data. */
     public FileData data() {
         return data;
     }
 
-    /** The settings of the filer. */
+    /** Returns the filer's configuration. */
     public GetFilerConfigurationResponse configuration() throws FilerException {
         return calls.call("configuration request", Repeat.SAFE,
                 (filer, address) -> filer.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
     }
 
     /**
-     * Checks that a filer answers, for callers that want to know it sooner than after the request timeout.
+     * Checks that a filer responds, for callers that cannot wait for the full request timeout.
      *
-     * @throws FilerException if none does; the later of this limit and the retry timeout has passed then
+     * @throws FilerException if no filer responds within the longer of this limit and the retry timeout
      */
     public void requireAnswer(Duration limit) throws FilerException {
         calls.call("configuration request", Repeat.SAFE, (filer, address) -> filer
@@ -122,7 +122,7 @@ public final class FilerClient implements AutoCloseable {
                 .getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
     }
 
-    /** The entry at a path; empty if there is none. The root always exists. */
+    /** Returns the entry at a path, or empty if there is none. The root always exists. */
     public Optional<Entry> find(String path) throws FilerException {
         EntryName name = EntryName.of(path);
         LookupDirectoryEntryRequest request = LookupDirectoryEntryRequest.newBuilder()
@@ -137,8 +137,8 @@ public final class FilerClient implements AutoCloseable {
     }
 
     /**
-     * The time up to which all changes are visible, in nanoseconds since the epoch by the filer's clock. To miss no
-     * change, call this first, then read entries, and then follow the changes from this time.
+     * Returns the time up to which all changes are visible, in nanoseconds since the epoch on the filer's clock. To
+     * avoid missing changes, call this first, then read the entries, then follow changes from the returned time.
      */
     public long latestChangeNanos() throws FilerException {
         LookupDirectoryEntryRequest root = LookupDirectoryEntryRequest.newBuilder().setDirectory("/").build();
@@ -146,12 +146,12 @@ public final class FilerClient implements AutoCloseable {
     }
 
     /**
-     * A page of a directory, in the order of names. Ask again with the last name for the next page.
+     * Returns one page of a directory listing, sorted by name. Pass the last name to get the next page.
      *
-     * @param after only entries after this name; empty for the first page
-     * @param prefix only names that begin so; empty for all
-     * @param limit most entries of the page, at least 1
-     * @return empty after the last entry, and if there is no such directory
+     * @param after return only entries after this name; empty for the first page
+     * @param prefix return only names with this prefix; empty for all
+     * @param limit the maximum page size; at least 1
+     * @return an empty list past the last entry or if the directory does not exist
      */
     public List<Entry> list(String directory, String after, String prefix, int limit) throws FilerException {
         if (limit < 1) throw new IllegalArgumentException("page limit must be at least 1, got " + limit);
@@ -165,16 +165,16 @@ public final class FilerClient implements AutoCloseable {
     }
 
     /**
-     * Creates an entry, or replaces the one of that name. Missing parents are created.
+     * Creates an entry or replaces an existing one, creating missing parents.
      *
-     * @return with the change event; without one if nothing was changed
+     * @return the response, which includes the change event unless nothing changed
      * @throws FilerException ALREADY_EXISTS if {@code o_excl} is set and the name is taken
      */
     public CreateEntryResponse create(CreateEntryRequest request) throws FilerException {
         return create(request, (filer, address) -> filer.createEntry(request));
     }
 
-    /** The same for a file that is complete: rules of its path may protect it from now on. */
+    /** Like {@link #create}, but for a complete file, which path rules may protect from now on. */
     public CreateEntryResponse createComplete(CreateEntryRequest request) throws FilerException {
         return create(request, (filer, address) ->
                 extensions.ask(address, () -> entries(filer).store(request), () -> filer.createEntry(request)));
@@ -201,7 +201,11 @@ public final class FilerClient implements AutoCloseable {
         return EntriesGrpc.newBlockingStub(filer.getChannel()).withDeadline(filer.getCallOptions().getDeadline());
     }
 
-    /** Replaces an entry that exists. @throws FilerException NOT_FOUND if it does not */
+    /**
+     * Replaces an existing entry.
+     *
+     * @throws FilerException NOT_FOUND if the entry does not exist
+     */
     public void update(UpdateEntryRequest request) throws FilerException {
         boolean isConditional = request.hasCondition() || request.getExpectedExtendedCount() > 0;
         String path = join(request.getDirectory(), request.getEntry().getName());
@@ -209,7 +213,7 @@ public final class FilerClient implements AutoCloseable {
                 isConditional ? Repeat.UNSAFE : Repeat.SAFE, (filer, address) -> filer.updateEntry(request));
     }
 
-    /** Adds chunks to the end of a file; creates it if there is none. */
+    /** Appends chunks to a file, creating it if necessary. */
     public void append(String path, Collection<FileChunk> chunks) throws FilerException {
         EntryName name = EntryName.of(path);
         AppendToEntryRequest request = AppendToEntryRequest.newBuilder()
@@ -217,22 +221,22 @@ public final class FilerClient implements AutoCloseable {
         calls.call("append to " + path, List.of(path), Repeat.UNSAFE, (filer, address) -> filer.appendToEntry(request));
     }
 
-    /** Conditional changes (compare-and-set). Only filers of Kelp support them. */
+    /** Returns the API for conditional changes (compare-and-set), which only Kelp filers support. */
     public ConditionalChanges conditionally() {
         return conditional;
     }
 
-    /** Capacity and usage of the cluster. */
+    /** Returns the cluster's capacity and usage. */
     public StatisticsResponse statistics() throws FilerException {
         return calls.call("statistics request", Repeat.SAFE,
                 (filer, address) -> filer.statistics(StatisticsRequest.getDefaultInstance()));
     }
 
     /**
-     * Deletes an entry, if it exists.
+     * Deletes an entry if it exists.
      *
-     * @return false if there was none
-     * @throws FilerException NOT_EMPTY for a directory with entries, unless {@code is_recursive} is set
+     * @return false if the entry did not exist
+     * @throws FilerException NOT_EMPTY for a non-empty directory, unless {@code is_recursive} is set
      */
     public boolean delete(DeleteEntryRequest request) throws FilerException {
         String path = join(request.getDirectory(), request.getName());
@@ -245,7 +249,7 @@ public final class FilerClient implements AutoCloseable {
         });
     }
 
-    /** Moves a file, or a directory with all its entries, in one step. */
+    /** Atomically moves a file or an entire directory tree. */
     public void rename(String from, String to) throws FilerException {
         EntryName old = EntryName.of(from);
         EntryName changed = EntryName.of(to);
@@ -254,7 +258,7 @@ public final class FilerClient implements AutoCloseable {
                 .setNewDirectory(changed.directory()).setNewName(changed.name()).build());
     }
 
-    /** The same, with all options of the request. */
+    /** Like {@link #rename(String, String)}, but with access to all request options. */
     public void rename(AtomicRenameEntryRequest request) throws FilerException {
         String from = join(request.getOldDirectory(), request.getOldName());
         String to = join(request.getNewDirectory(), request.getNewName());
@@ -262,37 +266,41 @@ public final class FilerClient implements AutoCloseable {
                 Repeat.UNSAFE, (filer, address) -> filer.atomicRenameEntry(request));
     }
 
-    /** Makes a file readable: if its content is only at a remote storage, that is fetched first. @return the entry with its data */
+    /**
+     * Ensures that a file is readable, fetching its content first if it exists only in remote storage.
+     *
+     * @return the entry with its data
+     */
     public Entry withContent(String path, Entry entry) throws FilerException {
         return EntryContent.isRemoteOnly(entry) ? fetchRemote(path) : entry;
     }
 
     /**
-     * Fetches the content of a file from its mounted remote storage into the cluster.
+     * Fetches a file's content from its mounted remote storage into the cluster.
      *
-     * @return the entry, when its content is complete
+     * @return the entry, once its content is complete
      */
     public Entry fetchRemote(String path) throws FilerException {
         EntryName name = EntryName.of(path);
         CacheRemoteObjectToLocalClusterRequest request = CacheRemoteObjectToLocalClusterRequest.newBuilder()
                 .setDirectory(name.directory()).setName(name.name()).build();
-        // The response comes when all is there, which takes long for a large file.
+        // The response arrives only after the whole file is fetched, which is slow for large files.
         return calls.call("remote fetch of " + path, List.of(path), Repeat.SAFE, (filer, address) ->
                 filer.withDeadlineAfter(MAX_FETCH_HOURS, TimeUnit.HOURS).cacheRemoteObjectToLocalCluster(request).getEntry());
     }
 
-    /** Takes, frees or renews locks of files. Taking one never waits. Source: docs/protocol/filer.md, File locks */
+    /** Acquires, releases or renews file locks. Acquiring never blocks. Source: docs/protocol/filer.md, File locks */
     public PosixLockResponse lock(PosixLockRequest request) throws FilerException {
         return calls.call("lock request for " + request.getKey(), Repeat.SAFE, (filer, address) -> filer.posixLock(request));
     }
 
-    /** The value of a key in the filer's key-value store; empty if there is none. */
+    /** Returns the value of a key in the filer's key-value store, or an empty value if the key does not exist. */
     public ByteString value(ByteString key) throws FilerException {
         KvGetRequest request = KvGetRequest.newBuilder().setKey(key).build();
         return calls.call("key-value get", Repeat.SAFE, (filer, address) -> filer.kvGet(request).getValue());
     }
 
-    /** Stores a value under a key; an empty one removes the key. */
+    /** Stores a value under a key. An empty value removes the key. */
     public void putValue(ByteString key, ByteString value) throws FilerException {
         KvPutRequest request = KvPutRequest.newBuilder().setKey(key).setValue(value).build();
         calls.call("key-value put", Repeat.SAFE, (filer, address) -> {
@@ -303,9 +311,9 @@ public final class FilerClient implements AutoCloseable {
     }
 
     /**
-     * Assigns a file id for new data of the file at a path.
+     * Assigns a file id for new data belonging to the file at a path.
      *
-     * @param wanted empty fields are set by the filer's rules for the path
+     * @param wanted empty fields are determined by the filer's path rules
      */
     AssignedData assign(String path, Placement wanted) throws FilerException {
         AssignVolumeRequest request = AssignVolumeRequest.newBuilder()
@@ -325,14 +333,14 @@ public final class FilerClient implements AutoCloseable {
     }
 
     /**
-     * Follows the changes of one filer. The stream does not reconnect: open a new one from the time of the last event that was
-     * dealt with.
+     * Subscribes to the changes of one filer. The stream does not reconnect; open a new one from the time of the last
+     * processed event.
      */
     public ChangeStream follow(SubscribeMetadataRequest request) {
         return ChangeStream.open(calls, request);
     }
 
-    /** Cancels all running requests. */
+    /** Cancels all in-flight requests. */
     @Override
     public void close() {
         data.close();

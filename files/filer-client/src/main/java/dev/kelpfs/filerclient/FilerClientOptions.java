@@ -8,19 +8,20 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * Options of a filer client. Immutable; each {@code with} method returns a changed copy.
+ * Filer client options. Immutable; each {@code with} method returns a modified copy.
  *
- * @param filers addresses of filers that serve the same names; the first that answers is used
- * @param retryTimeout how long a request is repeated while no filer can be reached; zero tries each filer once
- * @param requestTimeout limit for the response to one request
- * @param chunkMemoryBytes memory that all reads and writes of data share
- * @param ticker monotonic time
- * @param clock for the times of new files and chunks
- * @param tls which connections are encrypted
- * @param access how the data of files is reached
- * @param chunkBytes files are stored in chunks of this size; 0 for that of the filer
- * @param encryptsData whether new data is encrypted before it is sent to volume servers, also if the filer does not ask for it
- * @param sharesPatience whether the retry timeout begins with an outage, not with each request
+ * @param filers addresses of filers that serve the same namespace; the first to respond is used
+ * @param retryTimeout how long to retry a request while no filer is reachable; zero tries each filer once
+ * @param requestTimeout response timeout for a single request
+ * @param chunkMemoryBytes memory shared by all data reads and writes
+ * @param ticker the monotonic time source
+ * @param clock supplies timestamps for new files and chunks
+ * @param tls which connections use TLS
+ * @param access how file data is accessed
+ * @param chunkBytes the chunk size for new files, or 0 to use the filer's
+ * @param encryptsData whether to encrypt new data before sending it to volume servers, even if the filer does not
+ *     require it
+ * @param sharesRetryTimeout whether the retry timeout is measured from the start of an outage rather than per request
  */
 public record FilerClientOptions(
         List<ServerAddress> filers, Duration retryTimeout, Duration requestTimeout, long chunkMemoryBytes, Ticker ticker,
@@ -36,7 +37,10 @@ public record FilerClientOptions(
         }
     }
 
-    /** Retries for 30 seconds, waits 60 seconds for a response, and uses up to 64 MiB for data; plain text. */
+    /**
+     * Returns the defaults: a 30-second retry timeout, a 60-second request timeout, 64 MiB of memory for data, and no
+     * TLS.
+     */
     public static FilerClientOptions of(List<ServerAddress> filers) {
         return new FilerClientOptions(
                 filers, Duration.ofSeconds(30), Duration.ofSeconds(60), CHUNK_MEMORY_BYTES, Ticker.system(), InstantSource.system(),
@@ -58,13 +62,16 @@ public record FilerClientOptions(
                 sharesPatience);
     }
 
-    /** For servers whose own clients wait: requests are repeated while a filer restarts, but later in an outage they fail at once. */
+    /**
+     * Returns options for servers whose own clients are waiting: requests are retried long enough to ride out a filer
+     * restart, but fail fast later in an outage.
+     */
     public FilerClientOptions forServer() {
         return new FilerClientOptions(
                 filers, RESTART, requestTimeout, chunkMemoryBytes, ticker, clock, tls, access, chunkBytes, encryptsData, true);
     }
 
-    /** Sets the memory for data; at least as much as one chunk. */
+    /** Sets the memory limit for data, which must be at least one chunk. */
     public FilerClientOptions withChunkMemory(long bytes) {
         return new FilerClientOptions(filers, retryTimeout, requestTimeout, bytes, ticker, clock, tls, access, chunkBytes, encryptsData,
                 sharesPatience);
@@ -76,21 +83,23 @@ public record FilerClientOptions(
                 sharesPatience);
     }
 
-    /** For clients that cannot reach the volume servers at the addresses that they have in the cluster. */
+    /**
+     * Sets the data access mode, for clients that cannot reach the volume servers at their cluster-internal addresses.
+     */
     public FilerClientOptions withAccess(DataAccess changed) {
         return new FilerClientOptions(
                 filers, retryTimeout, requestTimeout, chunkMemoryBytes, ticker, clock, tls, changed, chunkBytes, encryptsData,
                 sharesPatience);
     }
 
-    /** Stores files in chunks of this size; 0 for that of the filer. */
+    /** Sets the chunk size for new files; 0 uses the filer's. */
     public FilerClientOptions withChunksOf(int bytes) {
         return new FilerClientOptions(
                 filers, retryTimeout, requestTimeout, chunkMemoryBytes, ticker, clock, tls, access, bytes, encryptsData,
                 sharesPatience);
     }
 
-    /** Encrypts all new data before it is sent to volume servers. The keys are in the entries of the files. */
+    /** Encrypts all new data before it is sent to volume servers. The keys are stored in the files' entries. */
     public FilerClientOptions withEncryptedData() {
         return new FilerClientOptions(filers, retryTimeout, requestTimeout, chunkMemoryBytes, ticker, clock, tls, access, chunkBytes, true,
                 sharesPatience);

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A request to a filer failed, in this process or elsewhere. The message names the reason, and what was asked. */
+/** Thrown when a request to an in-process or remote filer fails. The message describes the request and the reason. */
 public final class FilerException extends IOException implements Refusal {
     private static final long serialVersionUID = 1L;
 
@@ -19,25 +19,25 @@ public final class FilerException extends IOException implements Refusal {
     public enum Reason {
         NOT_FOUND,
         ALREADY_EXISTS,
-        /** A directory is in the place of the file. */
+        /** A file was expected, but the path is a directory. */
         IS_DIRECTORY,
-        /** A file is in the place of the directory. */
+        /** A directory was expected, but the path is a file. */
         IS_FILE,
         NOT_EMPTY,
         PRECONDITION_FAILED,
         NAME_TOO_LONG,
         READ_ONLY,
-        /** The file must not be changed before its retention has ended. */
+        /** The file cannot be modified until its retention period ends. */
         WRITE_ONCE,
-        /** Another change takes too long; try again. */
+        /** A concurrent change is taking too long; try again. */
         BUSY,
-        /** The cluster has no place for the data; it lacks what the message says. */
+        /** The cluster has no space for the data; the message describes what is lacking. */
         NO_ROOM,
-        /** Refused for another reason, which the message tells. Nothing was changed. */
+        /** Rejected for another reason, given in the message. Nothing was changed. */
         REFUSED,
-        /** No filer could be reached; nothing was changed. */
+        /** No filer was reachable. Nothing was changed. */
         UNREACHABLE,
-        /** The connection was lost or no response came in time; the change may have been made or not. */
+        /** The connection was lost or the request timed out; the change may or may not have been applied. */
         OUTCOME_UNKNOWN
     }
 
@@ -47,7 +47,7 @@ public final class FilerException extends IOException implements Refusal {
     private final String explanation;
     private final boolean isAfterUnansweredAttempt;
 
-    /** A refusal in the words of the filer. */
+    /** Creates a rejection with the filer's own message. */
     public FilerException(Reason reason, String message) {
         super(message);
         this.reason = reason;
@@ -63,7 +63,7 @@ public final class FilerException extends IOException implements Refusal {
     private FilerException(Reason reason, String message, String explanation, @Nullable Throwable cause) {
         super(message, cause);
         this.reason = reason;
-        // Any error of the store of names can be the reason, with the address of a database.
+        // This may be any metadata store error, which could reveal a database address.
         this.explanation = reason == Reason.REFUSED ? IN_LOG : explanation;
         this.isAfterUnansweredAttempt = false;
     }
@@ -75,7 +75,10 @@ public final class FilerException extends IOException implements Refusal {
         this.isAfterUnansweredAttempt = true;
     }
 
-    /** The same refusal of a request that was sent before and got no response: the first one may have caused the second's refusal. */
+    /**
+     * Returns this rejection annotated with an earlier attempt that got no response, which may itself have caused the
+     * rejection.
+     */
     FilerException afterUnansweredAttempt() {
         return new FilerException(this);
     }
@@ -84,14 +87,17 @@ public final class FilerException extends IOException implements Refusal {
         return reason;
     }
 
-    /** What users of a gateway may be told: the reason without addresses of servers, which the message has. */
+    /**
+     * Returns a description that is safe to show to gateway users: unlike the message, it contains no server addresses.
+     */
     public String explanation() {
         return explanation;
     }
 
     @Override
     public boolean changedNothing() {
-        // A store of names that fails may have the change nevertheless. Refusals for a reason that is known come before it is asked.
+        // A failing metadata store may still have applied the change. Rejections with a known reason happen before the
+        // store is called.
         boolean isOfStore = reason == Reason.REFUSED && getCause() != null;
         return reason != Reason.OUTCOME_UNKNOWN && !isOfStore && !isAfterUnansweredAttempt;
     }
@@ -126,7 +132,10 @@ public final class FilerException extends IOException implements Refusal {
         };
     }
 
-    /** Maps the few codes that SeaweedFS sends in a {@code CreateEntry} response; returns {@code fallback} for any other. */
+    /**
+     * Maps the few codes that SeaweedFS sends in a {@code CreateEntry} response; returns {@code fallback} for any
+     * other.
+     */
     static ErrorCode codeOf(FilerError code, ErrorCode fallback) {
         return switch (code) {
             case ENTRY_NAME_TOO_LONG -> ErrorCode.NAME_TOO_LONG;

@@ -7,7 +7,10 @@ import io.grpc.stub.MetadataUtils;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Classifies the error of one call that ends with status OK and reports its failure in the response's {@code error} field. */
+/**
+ * Classifies the error of one call that ends with status OK and reports its failure in the response's {@code error}
+ * field.
+ */
 final class InBandError {
     private final AtomicReference<Metadata> trailers = new AtomicReference<>();
     private final String path;

@@ -7,15 +7,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Requests that only filers of Kelp know, each with the request that other filers get instead. Safe for all threads. */
+/** Sends Kelp-only requests, falling back to the standard request for other filers. Thread-safe. */
 final class KelpExtensions {
     private final Set<ServerAddress> without = ConcurrentHashMap.newKeySet();
 
     /**
-     * Asks a filer.
+     * Calls a filer.
      *
-     * @param own the request of Kelp
-     * @param usual the request of SeaweedFS, for filers that do not know the one of Kelp
+     * @param extension the Kelp request
+     * @param fallback the SeaweedFS request, for filers that do not support the Kelp one
      */
     <A> A ask(ServerAddress filer, Supplier<A> own, Supplier<A> usual) {
         if (!without.contains(filer)) {

@@ -16,9 +16,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Stores chunks of one path on the volumes that the rules of the filer select. Reads and deletes do not depend on the path. */
+/**
+ * Stores the chunks of one path on volumes selected by the filer's rules. Reads and deletes are independent of the
+ * path.
+ */
 final class PlacedChunkStore implements ChunkStore {
-    /** After a failure the filer is asked for another volume. */
+    /** Each retry requests a new volume from the filer. */
     private static final int ATTEMPTS = 3;
 
     private final FilerClient filer;

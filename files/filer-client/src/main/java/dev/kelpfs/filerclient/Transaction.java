@@ -22,21 +22,22 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and changes several entries of a filer in one step. What it touches is locked until its end. For the thread that runs the
- * {@link Step}.
+ * Atomically reads and modifies several filer entries. Every entry it touches stays locked until the transaction ends.
+ * Confined to the thread that runs the {@link Step}.
  *
- * <p>Source: docs/protocol/filer.md, Transactions of gateways.
+ * <p>Source: docs/protocol/filer.md, Gateway transactions.
  */
 public final class Transaction {
     /**
-     * The work of a transaction. It may run more than once, so it must not have other side effects. If it throws, nothing is changed.
+     * The body of a transaction. It may run more than once, so it must have no other side effects. If it throws,
+     * nothing is changed.
      */
     @FunctionalInterface
     public interface Step<T> {
         T run(Transaction transaction) throws IOException;
     }
 
-    /** The filer needs another lock first: the step runs again. */
+    /** Signals that the filer must acquire another lock first, so the step is rerun. */
     private static final class Restarted extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -50,7 +51,7 @@ public final class Transaction {
 
     private Transaction() {}
 
-    /** Either a response, or the reason for the end of the stream. */
+    /** Either a response or the status that ended the stream. */
     private static final class Event {
         final @Nullable TransactionResponse response;
         final Status end;
@@ -87,10 +88,10 @@ public final class Transaction {
     }
 
     /**
-     * Runs a step at one filer.
+     * Runs a step on one filer.
      *
      * @throws StatusRuntimeException if the connection or the filer fails
-     * @throws FilerException if the filer refuses a change; nothing was changed then
+     * @throws FilerException if the filer rejects a change, in which case nothing was changed
      */
     static <T> T run(EntriesGrpc.EntriesStub filer, LockedPaths begin, Step<T> step) throws IOException {
         Transaction transaction = new Transaction();
@@ -159,30 +160,37 @@ public final class Transaction {
         }
     }
 
-    /** Finds an entry and locks it. */
+    /** Looks up and locks an entry. */
     public Optional<Entry> find(String path) throws FilerException {
         send(TransactionRequest.newBuilder().setFind(path));
         PlacedEntry found = await(ResponseCase.FOUND).getFound();
         return found.hasEntry() ? Optional.of(found.getEntry()) : Optional.empty();
     }
 
-    /** Whether a directory is empty; locks it. */
+    /** Locks a directory and returns whether it is empty. */
     public boolean isEmpty(String directory) throws FilerException {
         send(TransactionRequest.newBuilder().setLookInto(directory));
         return await(ResponseCase.IS_EMPTY).getIsEmpty();
     }
 
-    /** Creates or replaces an entry, and creates its parent directories. A file with new content is taken for complete. */
+    /**
+     * Creates or replaces an entry, creating parent directories as needed. A file with new content is considered
+     * complete.
+     */
     public void put(String path, Entry entry) {
         send(TransactionRequest.newBuilder().setPut(PlacedEntry.newBuilder().setPath(path).setEntry(entry)));
     }
 
-    /** The same for something unfinished, such as a part of an upload, which rules of its path do not protect. */
+    /** Like {@link #put}, but for incomplete data such as an upload part, which path rules do not protect. */
     public void putUnfinished(String path, Entry entry) {
         send(TransactionRequest.newBuilder().setPut(PlacedEntry.newBuilder().setPath(path).setEntry(entry).setIsUnfinished(true)));
     }
 
-    /** Deletes an entry if it exists; directories with their contents. @param keepsData because another entry uses the data */
+    /**
+     * Deletes an entry if it exists; directories are deleted recursively.
+     *
+     * @param keepsData whether to keep the data because another entry uses it
+     */
     public void delete(String path, boolean keepsData) {
         send(TransactionRequest.newBuilder().setRemove(EntryRemoval.newBuilder().setPath(path).setKeepsData(keepsData)));
     }

@@ -13,7 +13,7 @@ import java.io.InputStream;
 import java.util.Collection;
 import java.util.List;
 
-/** Stores chunks in one certain volume, whatever the rules say. Reads and deletes do not depend on it. */
+/** Stores chunks in one specific volume, bypassing the path rules. Reads and deletes are independent of that volume. */
 final class VolumeChunkStore implements ChunkStore {
     private final FilerClient filer;
     private final KelpClient client;
@@ -21,7 +21,11 @@ final class VolumeChunkStore implements ChunkStore {
     private final String path;
     private final VolumeId volume;
 
-    /** @param path of the file that the chunks are for */
+    /**
+     * Creates a store for one volume.
+     *
+     * @param path the file the chunks belong to
+     */
     VolumeChunkStore(FilerClient filer, KelpClient client, ChunkStore chunks, String path, VolumeId volume) {
         this.filer = filer;
         this.client = client;
@@ -34,7 +38,7 @@ final class VolumeChunkStore implements ChunkStore {
     public FileId put(StoredForm chunk, Placement placement) throws IOException {
         List<Location> servers = client.locate(volume);
         if (servers.isEmpty()) throw new IOException("no server has volume " + volume);
-        // Keys are unique in the whole cluster, so one that was assigned for another volume is free in this one, too.
+        // Keys are unique cluster-wide, so a key assigned for another volume is also unused in this one.
         FileId free = FileId.parse(filer.assign(path, placement).getPlace().getFileId());
         FileId id = new FileId(volume, free.key(), free.cookie());
         NewFile file = NewFile.of(chunk.bytes());

@@ -1,6 +1,6 @@
 /**
- * The client library for files with names: entries of a filer over gRPC, and their data at the volume servers. Start at
- * {@link dev.kelpfs.filerclient.FilerClient}. Compiled for Java 17, because programs embed it.
+ * The filer client library: accesses a filer's entries over gRPC and their data on the volume servers. Start at
+ * {@link dev.kelpfs.filerclient.FilerClient}. Compiled for Java 17 because applications embed it.
  *
  * <p>Source: docs/protocol/filer.md, Single entries.
  */

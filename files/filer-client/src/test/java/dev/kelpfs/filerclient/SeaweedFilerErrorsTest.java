@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The client against a gRPC server that replays the error messages of a SeaweedFS filer, which have no error code. */
+/**
+ * Tests the client against a gRPC server that replays the error messages of a SeaweedFS filer, which carry no error
+ * code.
+ */
 class SeaweedFilerErrorsTest {
     private static final AtomicInteger RENAMES = new AtomicInteger();
 

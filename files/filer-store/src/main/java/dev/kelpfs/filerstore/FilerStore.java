@@ -6,23 +6,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A database that keeps the names of one filer: rows by directory and name, and values by key. Both are opaque bytes.
+ * A database that stores a filer's metadata: rows keyed by directory and name, plus key-value pairs. All values are
+ * opaque bytes.
  *
- * <p>Directories and names are texts without the character NUL. A directory is an absolute path such as {@code /pictures}, or starts
- * with {@code kelp.}, where the filer keeps records of its own. Texts that differ in any byte of their UTF-8 form are different: the
- * database must neither fold case nor trim spaces.
+ * <p>Directories and names are strings without NUL characters. A directory is either an absolute path such as
+ * {@code /pictures}, or starts with {@code kelp.} for the filer's internal records. Strings are distinct if any byte of
+ * their UTF-8 encoding differs, so the database must not fold case or trim spaces.
  *
- * <p>Threads: any number of threads read at any time; {@link #write} is called by one at a time. A read sees every write that returned
- * before the read began.
+ * <p>Concurrency: any number of threads may read at any time, but calls to {@link #write} are serialized. A read sees
+ * every write that returned before the read began.
  *
- * <p>Every method throws {@link IOException}, within a bounded time, if the database failed or cannot be reached. The message names the
- * database and its address.
+ * <p>Every method throws {@link IOException} within a bounded time if the database fails or is unreachable. The message
+ * identifies the database and its address.
  */
 public interface FilerStore extends AutoCloseable {
-    /** The value of one row. Many threads ask at the same time; {@link GroupedReads} make few requests of that. */
+    /**
+     * Returns the value of one row. Called by many threads concurrently; {@link GroupedReads} can batch these calls
+     * into fewer requests.
+     */
     Optional<byte[]> find(String directory, String name) throws IOException;
 
-    /** The values of several rows, in their order. A database that can read them with one request should do that. */
+    /**
+     * Returns the values of several rows, in order. Implementations should use a single request if the database
+     * supports it.
+     */
     default List<Optional<byte[]>> findAll(List<RowName> rows) throws IOException {
         List<Optional<byte[]>> values = new ArrayList<>();
         for (RowName row : rows) values.add(find(row.directory(), row.name()));
@@ -30,47 +37,56 @@ public interface FilerStore extends AutoCloseable {
     }
 
     /**
-     * The next rows of a directory, in the order of the bytes of their names in UTF-8.
+     * Returns the next rows of a directory, ordered by the UTF-8 bytes of their names.
      *
-     * @param from the name to begin at; need not exist; empty for the first
-     * @param inclusive whether the row {@code from} itself is wanted
-     * @param most how many rows are wanted, at least 1; fewer are returned only at the end of the directory
+     * @param from the name to start at, which need not exist; empty to start at the beginning
+     * @param inclusive whether to include the row {@code from} itself
+     * @param limit the number of rows to return, at least 1; fewer are returned only at the end of the directory
      */
     List<Row> list(String directory, String from, boolean inclusive, int most) throws IOException;
 
-    /** @throws IOException if this directory, or one below it, is kept without a list, so that it cannot be renamed with its contents */
+    /**
+     * Checks that a directory tree can be listed.
+     *
+     * @throws IOException if this directory or a descendant is stored without a listing, and so cannot be renamed with
+     *     its contents
+     */
     default void requireLists(String directory) throws IOException {}
 
-    /** The value of a key. */
+    /** Returns the value of a key. */
     Optional<byte[]> value(byte[] key) throws IOException;
 
     /**
-     * Makes changes; no row, directory or key comes twice. When it throws, any of them may have been made.
+     * Applies changes. No row, directory or key appears twice. If this method throws, any subset of the changes may
+     * have been applied.
      *
-     * @param changes any number
+     * @param changes any number of changes
      */
     void write(List<RowChange> changes) throws IOException;
 
     /**
-     * How many changes {@link #write} makes as a whole: all of them or none, and visible to readers at the same moment. At least 1. The
-     * filer first records larger changes, and completes them after a crash.
+     * Returns the maximum number of changes that {@link #write} applies atomically: all or none, and visible to readers
+     * at the same instant. At least 1. The filer journals larger batches first and completes them after a crash.
      */
     int mostTogether();
 
-    /** The same for the bytes of their names and values together: a database may limit the size of a request. */
+    /**
+     * Returns the maximum total size of names and values in an atomic write, since a database may limit the request
+     * size.
+     */
     default long mostBytesTogether() {
         return Long.MAX_VALUE;
     }
 
-    /** Whether all rows are in memory. The filer then keeps its events for a day instead of a month. */
+    /** Returns whether all rows are held in memory. If so, the filer retains events for a day instead of a month. */
     default boolean isInMemory() {
         return false;
     }
 
-    /** When it returns, everything written before is durable, as far as the database can guarantee that. */
+    /** Makes all earlier writes durable, to the extent that the database can guarantee it. */
     void sync() throws IOException;
 
-    /** Ends all connections. */
+    /** Closes all connections. */
     @Override
     void close() throws IOException;
 }

@@ -10,11 +10,11 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads single rows for many threads, with few requests to the database. A read that arrives while other requests run waits until one of
- * them ends, and is then sent together with all other waiting reads. So many reads at the same time need few requests, and a single read
- * does not wait. Safe for all threads.
+ * Batches single-row reads from many threads into few database requests. A read that arrives while other requests are
+ * in flight waits for one to finish, and is then sent together with all other waiting reads. Concurrent reads therefore
+ * need few requests, while a lone read is not delayed. Thread-safe.
  *
- * @param <K> says which row is read
+ * @param <K> the row key type
  */
 public final class GroupedReads<K> {
     private final Request<K> request;
@@ -28,18 +28,21 @@ public final class GroupedReads<K> {
         /**
          * Reads rows.
          *
-         * @return their values, in the order of the keys
+         * @return their values, in key order
          */
         List<Optional<byte[]>> read(List<K> keys) throws IOException;
     }
 
     private static final class Waiting<K> {
         final K key;
-        /** Has a permit when the value is there, or when its thread may make the next request. The rows of one call share it. */
+        /**
+         * Released when the value is available or the owning thread may issue the next request. Shared by all rows of
+         * one call.
+         */
         final Semaphore wakeUps;
         Optional<byte[]> value = Optional.empty();
         @Nullable IOException failure;
-        /** Whether a request reads it. */
+        /** Whether a request has claimed this row. */
         volatile boolean isTaken;
         volatile boolean done;
 
@@ -50,8 +53,10 @@ public final class GroupedReads<K> {
     }
 
     /**
-     * @param requests how many are under way at most
-     * @param mostTogether how many rows one of them reads at most
+     * Creates a batcher.
+     *
+     * @param requests the maximum number of in-flight requests
+     * @param maxBatchSize the maximum number of rows per request
      */
     public GroupedReads(int requests, int mostTogether, Request<K> request) {
         this.free = new Semaphore(requests);
@@ -59,12 +64,16 @@ public final class GroupedReads<K> {
         this.request = request;
     }
 
-    /** @return the value of that row, as it was after the call began */
+    /**
+     * Reads one row.
+     *
+     * @return the value of the row as of some point after the call began
+     */
     public Optional<byte[]> read(K key) throws IOException {
         return readAll(List.of(key)).getFirst();
     }
 
-    /** The same for several rows, in their order. */
+    /** Like {@link #read}, but for several rows, returned in order. */
     public List<Optional<byte[]>> readAll(List<K> keys) throws IOException {
         Semaphore wakeUps = new Semaphore(0);
         List<Waiting<K>> rows = new ArrayList<>();
@@ -99,7 +108,7 @@ public final class GroupedReads<K> {
                 each.done = true;
                 each.wakeUps.release();
             }
-            // Who came meanwhile waits, and must make the next request.
+            // A thread that arrived in the meantime is waiting and must issue the next request.
             Waiting<K> next = queue.peek();
             if (next != null) next.wakeUps.release();
         }

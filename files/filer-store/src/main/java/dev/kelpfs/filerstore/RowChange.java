@@ -1,20 +1,20 @@
 package dev.kelpfs.filerstore;
 
-/** One change of a database. The bytes are not copied, so they must not be changed. */
+/** A single database mutation. The bytes are not copied and must not be modified. */
 public sealed interface RowChange {
     /**
-     * Writes or replaces a row.
+     * Inserts or replaces a row.
      *
-     * @param secondsToLive after which the database may remove the row; 0 for never
+     * @param secondsToLive TTL after which the database may remove the row; 0 for no expiry
      */
     record Put(String directory, String name, byte[] value, int secondsToLive) implements RowChange {}
 
-    /** Removes a row, if it is there. */
+    /** Removes a row if it exists. */
     record Delete(String directory, String name) implements RowChange {}
 
     /** Removes all rows directly in a directory. */
     record Clear(String directory) implements RowChange {}
 
-    /** Writes the value of a key; an empty value removes the key. */
+    /** Sets the value of a key. An empty value removes the key. */
     record PutValue(byte[] key, byte[] value) implements RowChange {}
 }

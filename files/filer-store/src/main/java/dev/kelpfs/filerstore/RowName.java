@@ -1,4 +1,4 @@
 package dev.kelpfs.filerstore;
 
-/** Says which row is meant. */
+/** Identifies a row. */
 public record RowName(String directory, String name) {}

@@ -11,27 +11,28 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * The settings of one section of {@code filer.toml}. Environment variables override them: {@code WEED_REDIS2_ADDRESS} the key
- * {@code redis2.address}.
+ * The settings in one section of {@code filer.toml}. Environment variables take precedence; for example,
+ * {@code WEED_REDIS2_ADDRESS} overrides {@code redis2.address}.
  *
- * @param type of the store, such as {@code redis2}
- * @param section where its settings are: named as the type, or {@code redis2.archive} for a store that has only some paths
+ * @param type the store type, such as {@code redis2}
+ * @param section the section name: the same as the type, or a name like {@code redis2.archive} for a path-specific
+ *     store
  * @param files reads certificates and keys
  */
 public record StoreSettings(String type, String section, Configuration configuration, TextFileReader files) {
-    /** The settings of the section with the name of the type. */
+    /** Creates settings for the section named after the type. */
     public StoreSettings(String type, Configuration configuration, TextFileReader files) {
         this(type, type, configuration, files);
     }
 
-    /** Settings without a file, for tests. Certificates cannot be read with them. */
+    /** Creates settings that are not backed by a file, for tests. They cannot load certificates. */
     public static StoreSettings of(String type, Map<String, String> settings) {
         Map<String, String> variables = new HashMap<>();
         settings.forEach((name, value) -> variables.put(Configuration.variable(type + "." + name), value));
         return new StoreSettings(type, Configuration.of(variables), file -> Optional.empty());
     }
 
-    /** The name of a key for messages, such as {@code redis2.address}. */
+    /** Returns the full name of a key for use in messages, such as {@code redis2.address}. */
     public String key(String name) {
         return section + "." + name;
     }
@@ -40,7 +41,7 @@ public record StoreSettings(String type, String section, Configuration configura
         return configuration.text(key(name)).filter(value -> !value.isEmpty()).orElse(otherwise);
     }
 
-    /** The values of an array, without spaces around them; empty if it is not set. */
+    /** Returns the trimmed values of an array, or an empty list if it is not set. */
     public List<String> texts(String name) {
         return configuration.texts(key(name)).stream().map(String::strip).filter(value -> !value.isEmpty()).toList();
     }
@@ -49,7 +50,11 @@ public record StoreSettings(String type, String section, Configuration configura
         return configuration.flag(key(name), otherwise);
     }
 
-    /** @throws ConfigurationException if the value is not an integer within the limits, which are both allowed */
+    /**
+     * Returns an integer setting.
+     *
+     * @throws ConfigurationException if the value is not an integer within the inclusive bounds
+     */
     public int integer(String name, int otherwise, int least, int most) throws ConfigurationException {
         long value = configuration.integer(key(name), otherwise);
         if (value >= least && value <= most) return (int) value;
@@ -58,10 +63,10 @@ public record StoreSettings(String type, String section, Configuration configura
     }
 
     /**
-     * TLS to the database, from files in PEM form. Host names are checked.
+     * Builds the TLS context for database connections from PEM files. Host names are verified.
      *
-     * @param authority the key that names the certificate of the authority; if it is not set, Java's own are used
-     * @param certificate the key that names the certificate of this client; set together with {@code privateKey}, or neither
+     * @param authority the key for the CA certificate; if unset, Java's default trust store is used
+     * @param certificate the key for the client certificate; must be set together with {@code privateKey} or not at all
      */
     public SSLContext tls(String authority, String certificate, String privateKey) throws ConfigurationException {
         Map<String, String> variables = new HashMap<>(Map.of(Configuration.variable("https.client.enabled"), "true"));
@@ -75,7 +80,7 @@ public record StoreSettings(String type, String section, Configuration configura
         }
     }
 
-    /** Refuses a setting that would change what is stored, or protect it, and has no effect in this release. */
+    /** Rejects a setting that would affect or protect stored data but is not supported in this release. */
     public void refuse(String name, String reason) throws ConfigurationException {
         String value = text(name, "");
         if (value.isEmpty() || value.equalsIgnoreCase("false")) return;

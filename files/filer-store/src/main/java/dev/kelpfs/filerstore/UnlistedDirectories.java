@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Directories with so many names that the database keeps no list of them: {@code superLargeDirectories} in {@code filer.toml}. What is
- * directly in them can be found, written and deleted by name only.
+ * Directories so large that the database stores no listing for them ({@code superLargeDirectories} in
+ * {@code filer.toml}). Their direct children can be read, written and deleted only by name.
  *
- * @param paths without a slash at the end
+ * @param paths the directories, without trailing slashes
  */
 public record UnlistedDirectories(Set<String> paths) {
     public static UnlistedDirectories of(StoreSettings settings) {
@@ -21,13 +21,21 @@ public record UnlistedDirectories(Set<String> paths) {
         return paths.contains(directory);
     }
 
-    /** @throws IOException if there is no list of that directory: an empty one would say that nothing is in it */
+    /**
+     * Checks that a directory can be listed.
+     *
+     * @throws IOException if it has no listing, since an empty result would wrongly imply an empty directory
+     */
     public void requireList(String directory) throws IOException {
         if (!contains(directory)) return;
         throw new ConflictingStateException(directory + " is in superLargeDirectories in filer.toml and has no listing, so it cannot be listed, renamed or" + " deleted; its files can still be read, written and deleted by name");
     }
 
-    /** @throws IOException if there is no list of that directory, or of one below it */
+    /**
+     * Checks that a directory tree can be listed.
+     *
+     * @throws IOException if the directory or any descendant has no listing
+     */
     public void requireLists(String directory) throws IOException {
         requireList(directory);
         String below = directory.endsWith("/") ? directory : directory + "/";

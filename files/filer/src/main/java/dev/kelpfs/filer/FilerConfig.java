@@ -14,15 +14,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The settings of a filer.
+ * Filer settings.
  *
- * @param store the directory of the embedded store, whose parent exists; empty keeps names in memory, for as long as the filer runs
- * @param database used instead of the embedded store
- * @param group filer group; filers of a group subscribe to each other's changes
+ * @param store the directory of the embedded store, whose parent must exist; if empty, metadata is kept in memory and
+ *     lost when the filer stops
+ * @param database an external database to use instead of the embedded store
+ * @param group the filer group; filers in a group subscribe to each other's changes
  * @param buckets the directory that holds the buckets
- * @param placement placement for data without rules or parameters
- * @param http settings of the HTTP interface; some are sent to gRPC clients too
- * @param remoteEndpoints which remote storages may be reached
+ * @param placement default placement for data when no rule or parameter applies
+ * @param http HTTP settings, some of which are also reported to gRPC clients
+ * @param remoteEndpoints which remote storage endpoints may be accessed
  */
 public record FilerConfig(
         ServerSettings server, List<ServerAddress> masters, Optional<Path> store, Optional<DatabaseChoice> database, String group,
@@ -32,12 +33,12 @@ public record FilerConfig(
         if (masters.isEmpty()) throw new IllegalArgumentException("a master address is required; specify one with -master");
     }
 
-    /** Settings with the defaults of {@code weed filer}. */
+    /** Returns settings with the defaults of {@code weed filer}. */
     public static FilerConfig of(ServerSettings server, List<ServerAddress> masters, Path store) {
         return of(server, masters, Optional.of(store));
     }
 
-    /** The same without a directory: names are in memory, and end with the filer. */
+    /** Like {@link #of}, but keeps metadata in memory, where it is lost when the filer stops. */
     public static FilerConfig inMemory(ServerSettings server, List<ServerAddress> masters) {
         return of(server, masters, Optional.empty());
     }
@@ -48,7 +49,7 @@ public record FilerConfig(
                 EndpointPolicy.CONFIGURED);
     }
 
-    /** A copy with other keys and another white list. */
+    /** Returns a copy with different keys and white list. */
     public FilerConfig withSecurity(SecuritySettings changed) {
         return new FilerConfig(server.withSecurity(changed), masters, store, database, group, buckets, placement, http, remoteEndpoints);
     }
@@ -57,22 +58,22 @@ public record FilerConfig(
         return new FilerConfig(server.withListeners(changed), masters, store, database, group, buckets, placement, http, remoteEndpoints);
     }
 
-    /** A copy with other HTTP settings. */
+    /** Returns a copy with different HTTP settings. */
     public FilerConfig withHttp(HttpSettings changed) {
         return new FilerConfig(server, masters, store, database, group, buckets, placement, changed, remoteEndpoints);
     }
 
-    /** A copy for another group of filers. */
+    /** Returns a copy with a different filer group. */
     public FilerConfig withGroup(String name) {
         return new FilerConfig(server, masters, store, database, name, buckets, placement, http, remoteEndpoints);
     }
 
-    /** A copy that reaches other remote storages. */
+    /** Returns a copy with a different remote storage endpoint policy. */
     public FilerConfig withRemoteEndpoints(EndpointPolicy allowed) {
         return new FilerConfig(server, masters, store, database, group, buckets, placement, http, allowed);
     }
 
-    /** A copy that keeps names in a database. */
+    /** Returns a copy that stores metadata in an external database. */
     public FilerConfig withDatabase(DatabaseChoice choice) {
         return new FilerConfig(server, masters, store, Optional.of(choice), group, buckets, placement, http, remoteEndpoints);
     }

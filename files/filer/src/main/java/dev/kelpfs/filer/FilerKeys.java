@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The keys of {@code filer.toml}, and of a filer in {@code security.toml}. Source: docs/protocol/configuration.md, Keys. */
+/**
+ * The configuration keys in {@code filer.toml} and the filer's keys in {@code security.toml}. Source:
+ * docs/protocol/configuration.md, Keys.
+ */
 public final class FilerKeys {
     private static final Set<String> FILER = Set.of("filer");
 
@@ -27,22 +30,25 @@ public final class FilerKeys {
 
     private FilerKeys() {}
 
-    /** The section of {@code filer.toml} that chooses a database for the names; empty for the store inside the filer. */
+    /** Returns the {@code filer.toml} section that selects the metadata database, or empty for the embedded store. */
     public static Optional<String> database(Configuration configuration) throws ConfigurationException {
         return StoreSections.chosen(configuration);
     }
 
-    /** The key of {@code filer.toml} with the directory of the store inside the filer, such as {@code leveldb2.dir}; empty for none. */
+    /**
+     * Returns the {@code filer.toml} key that sets the embedded store's directory, such as {@code leveldb2.dir}, or
+     * empty if there is none.
+     */
     public static Optional<String> directoryKey(Configuration configuration) throws ConfigurationException {
         return StoreSections.directoryKey(configuration);
     }
 
-    /** The sections of {@code filer.toml} that choose databases for what is below some directories, by directory. */
+    /** Returns the {@code filer.toml} sections that select path-specific databases, keyed by directory. */
     public static Map<EntryPath, String> databasesForPaths(Configuration configuration) throws ConfigurationException {
         return StoreSections.forPaths(configuration);
     }
 
-    /** Returns the settings with the values of the configuration applied. */
+    /** Returns the settings with the configured values applied. */
     public static FilerConfig apply(Configuration configuration, FilerConfig config) throws ConfigurationException {
         HttpSettings http = config.http();
         HttpSettings.Listing listing = http.listing();

@@ -66,20 +66,29 @@ public final class FilerServer {
     private FilerServer() {}
 
     /**
-     * Opens the store and binds the ports, whether or not a master responds.
+     * Opens the store and binds the ports, even if no master responds.
      *
-     * @throws IOException if the store cannot be opened or a port cannot be bound; the message names it, and nothing is left running
+     * @throws IOException if the store cannot be opened or a port cannot be bound; the message identifies which, and
+     *     nothing is left running
      */
     public static Server start(FilerConfig config, ServerEnvironment environment) throws IOException {
         return start(config, environment, files -> { });
     }
 
-    /** The same. @param embedded receives the files before the ports are open; for gateways in this process */
+    /**
+     * Starts a filer with in-process gateways.
+     *
+     * @param embedded receives the file access API before the ports are opened
+     */
     public static Server start(FilerConfig config, ServerEnvironment environment, Consumer<LocalFiles> embedded) throws IOException {
         return start(config, environment, embedded, Optional.empty());
     }
 
-    /** The same. @param volumes a volume server of the same cluster in this process; must be stopped after the filer */
+    /**
+     * Starts a filer with in-process gateways and an optional co-located volume server.
+     *
+     * @param volumes an in-process volume server of the same cluster, which must be stopped after the filer
+     */
     public static Server start(
             FilerConfig config, ServerEnvironment environment, Consumer<LocalFiles> embedded, Optional<Server> volumes) throws IOException {
         return Server.start("filer", config.server(), environment, server -> wire(config, server, embedded, volumes));
@@ -98,7 +107,7 @@ public final class FilerServer {
                 config.store(), config.database(), environment.disk(), environment.clock(),
                 new StoreOwner(Optional.of(server.address()), environment.ticker(), environment.random(), environment.fatal())));
         ChangeLog log = ChangeLog.open(store, environment.clock(), environment.random());
-        // Not right after a start: other filers may have been off, too, and still need the events.
+        // Do not run right after startup: other filers may have been down too and still need the events.
         server.addPart(new PeriodicTask(
                 "change log retention", Thread.ofVirtual().name("kelp-filer-retention").factory(), environment.ticker(),
                 BETWEEN_RETENTIONS, () -> log.forget(store.eventRetention())).start());
@@ -160,7 +169,7 @@ public final class FilerServer {
                 names, log, reader, local, remote, files, folding, config.buckets(), config.masters(), readiness));
         ServerAddress self = server.listen();
         server.addPart(streams);
-        // Closed before the port, which waits some seconds for streams that do not end.
+        // Closed before the port, whose shutdown waits several seconds for open-ended streams.
         server.addPart(() -> isStopping.set(true));
         server.addPart(ClusterVolumeMap.register(
                 ClientOptions.of(config.masters()),

@@ -20,19 +20,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads the path rules from their file, and reloads them after each change of it, before the change is acknowledged. A filer that has
- * not been able to read them since its start takes no data, because some of them may forbid it.
+ * Loads the path rules from their file and reloads them on every change, before the change is acknowledged. Until the
+ * rules have been read successfully after startup, the filer rejects writes, because a rule might forbid them.
  */
 final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PathRulesFile.class);
     private static final int MAX_BYTES = 8 << 20;
-    /** How long the start waits for volume servers that have the file. */
+    /** How long startup waits for the volume servers that hold the file. */
     private static final Duration START_WAIT = Duration.ofSeconds(5);
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
     private final CountDownLatch firstAttempt = new CountDownLatch(1);
     private volatile Optional<PathRules> loaded = Optional.empty();
-    /** Whether requests may come. What a filer does before that needs no rules. */
+    /** Whether requests may arrive. Nothing the filer does before that needs the rules. */
     private volatile boolean isServing;
     private Thread thread = Thread.ofVirtual().unstarted(() -> { });
 
@@ -41,7 +41,7 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
         return loaded.orElseGet(() -> isServing ? PathRules.readOnly() : PathRules.NONE);
     }
 
-    /** Reads the file now and after every change. If it cannot be read now, goes on trying in the background. */
+    /** Loads the file now and after every change. If it cannot be read now, keeps retrying in the background. */
     void follow(Namespace names, ChangeLog log, ChunkReader chunks) {
         log.watch(PathRules.FILE.parent(), () -> load(names, chunks));
         thread = Thread.ofVirtual().name("kelp-filer-rules").start(() -> loadFirst(names, chunks));
@@ -68,7 +68,11 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
         }
     }
 
-    /** @return false if the file could not be read, and another attempt may succeed */
+    /**
+     * Loads the rules.
+     *
+     * @return false if the file could not be read and a retry may succeed
+     */
     private synchronized boolean load(Namespace names, ChunkReader chunks) {
         String consequence = loaded.isPresent() ? "keeping the previous rules" : "rejecting writes until it is loaded";
         try {

@@ -12,17 +12,22 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** Opens the store that the settings choose. */
+/** Opens the configured metadata store. */
 final class StoreChoice {
     private StoreChoice() {}
 
-    /** @param embedded directory of the embedded store, which is used without a database; without both, names are in memory */
+    /**
+     * Opens the store.
+     *
+     * @param embedded the embedded store's directory, used if no database is configured; if neither is set, metadata is
+     *     kept in memory
+     */
     static EntryStore open(Optional<Path> embedded, Optional<DatabaseChoice> database, Disk disk, InstantSource clock, StoreOwner owner)
             throws IOException {
         if (database.isPresent()) return ExternalStore.open(database.get(), clock, owner);
         if (embedded.isEmpty()) return new MemoryStore();
         Path directory = embedded.get();
-        // The names hold the keys of encrypted files and the secrets of gateways.
+        // The metadata contains file encryption keys and gateway secrets.
         disk.createPrivateDirectory(directory);
         return RocksDbStore.open(directory);
     }

@@ -11,25 +11,28 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
-/** Makes the store of a filer from that of a stopped filer of SeaweedFS. */
+/** Creates a filer's metadata store from the store of a stopped SeaweedFS filer. */
 public final class StoreImport {
     private StoreImport() {}
 
     /**
-     * What was copied.
+     * Import statistics.
      *
-     * @param names number of files and directories
-     * @param lost number of files that were not copied: their directory has no entry in the old store, so nobody knows its name
+     * @param names the number of files and directories copied
+     * @param lost the number of files skipped because their directory has no entry in the old store, so its name is
+     *     unknown
      */
     public record Result(long names, long lost) {}
 
     /**
-     * Copies all names. The old store stays as it is, and the new one is there only if it is complete.
+     * Copies all metadata. The old store is not modified, and the new one appears only once it is complete.
      *
-     * @param from the directory that {@code [leveldb2]} or {@code [leveldb3]} of SeaweedFS uses, {@code filerldb2} by default
-     * @param store must not exist; its parent must
-     * @param progress gets the number of entries from time to time
-     * @throws IOException also if a filer used the old store meanwhile: some of its changes may be missing
+     * @param from the directory used by SeaweedFS's {@code [leveldb2]} or {@code [leveldb3]}; {@code filerldb2} by
+     *     default
+     * @param store the new store's directory, which must not exist although its parent must
+     * @param progress periodically receives the number of entries copied
+     * @throws IOException also if a filer used the old store during the import, since some of its changes may be
+     *     missing
      */
     public static Result run(Path from, Path store, Disk disk, LongConsumer progress) throws IOException {
         if (disk.isDirectory(store)) {
@@ -37,7 +40,7 @@ public final class StoreImport {
         }
         Path work = store.resolveSibling(store.getFileName() + ".import");
         disk.deleteTree(work);
-        // The names hold the keys of encrypted files and the secrets of gateways.
+        // The metadata contains file encryption keys and gateway secrets.
         disk.createPrivateDirectory(work);
         try {
             Result copied = copy(from, work, disk, progress);

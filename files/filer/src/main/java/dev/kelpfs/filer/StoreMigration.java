@@ -21,7 +21,10 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** A new store that gets the names of a running filer. A filer that is started on it afterwards goes on following the old one. */
+/**
+ * Migrates the metadata of a running filer to a new store. A filer started on that store afterwards continues to follow
+ * the old filer.
+ */
 public final class StoreMigration implements AutoCloseable {
     private final EntryStore store;
     private final Namespace names;
@@ -33,13 +36,21 @@ public final class StoreMigration implements AutoCloseable {
         this.copy = copy;
     }
 
-    /** The new store: a database, or an embedded store in a directory whose parent exists. */
+    /** The new store: either a database, or an embedded store in a directory whose parent exists. */
     public record Target(Path directory, Optional<DatabaseChoice> database) {}
 
-    /** What a migration takes from its process. @param random cryptographically strong, safe for all threads */
+    /**
+     * The process-level dependencies of a migration.
+     *
+     * @param random must be cryptographically strong and thread-safe
+     */
     public record Environment(Disk disk, InstantSource clock, Ticker ticker, RandomGenerator random, RpcChannels channels) {}
 
-    /** Opens the new store. @throws IOException if it cannot be used, or a filer uses it; the message names it */
+    /**
+     * Opens the new store.
+     *
+     * @throws IOException if the store is unusable or in use by a filer; the message identifies it
+     */
     public static StoreMigration open(ServerAddress filer, Target target, Environment environment) throws IOException {
         EntryStore store = StoreChoice.open(
                 Optional.of(target.directory), target.database, environment.disk, environment.clock,
@@ -57,7 +68,10 @@ public final class StoreMigration implements AutoCloseable {
         }
     }
 
-    /** Copies, and compares when everything is there. Changes follow until {@link #close}. */
+    /**
+     * Returns the task that copies the metadata and verifies it once complete. Changes continue to be applied until
+     * {@link #close}.
+     */
     public NameCopy copy() {
         return copy;
     }

@@ -15,9 +15,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The sections of {@code filer.toml} that configure the metadata store. Source: docs/protocol/configuration.md, Keys. */
+/**
+ * The sections of {@code filer.toml} that configure the metadata store. Source: docs/protocol/configuration.md, Keys.
+ */
 final class StoreSections {
-    /** Stores inside SeaweedFS's filer; this one has its own, and needs no setting for it. */
+    /** SeaweedFS's embedded stores. Kelp has its own embedded store, which needs no configuration. */
     private static final Set<String> EMBEDDED = Set.of("leveldb", "leveldb2", "leveldb3", "rocksdb");
     private static final String DIRECTORY = "dir";
     private static final Set<String> REDIS_KEYS = Set.of(
@@ -32,7 +34,7 @@ final class StoreSections {
     private static final Set<String> POSTGRES_KEYS =
             with(SQL_KEYS, "schema", "sslmode", "sslcert", "sslkey", "sslrootcert", "pgbouncer_compatible");
     private static final Set<String> MYSQL_KEYS = with(SQL_KEYS, "dsn", "enable_tls", "ca_crt", "client_crt", "tls_insecure_skip_verify");
-    /** The stores that are built, with the keys that they read. */
+    /** The supported stores and the keys that each one reads. */
     private static final Map<String, Set<String>> BUILT = Map.ofEntries(
             Map.entry("redis", with(REDIS_KEYS, "address")),
             Map.entry("redis2", with(REDIS_KEYS, "address")),
@@ -45,7 +47,7 @@ final class StoreSections {
             Map.entry("etcd", Set.of(
                     "servers", "username", "password", "key_prefix", "timeout", "tls_ca_file", "tls_client_crt_file",
                     "tls_client_key_file")));
-    /** The stores that are not built, with the one that comes nearest. */
+    /** The unsupported stores, each mapped to its closest supported alternative. */
     private static final Map<String, String> NEAREST = new TreeMap<>(Map.ofEntries(
             Map.entry("hbase", "[cassandra2]"), Map.entry("tikv", "[cassandra2]"), Map.entry("foundationdb", "[cassandra2]"),
             Map.entry("ydb", "[postgres2]"), Map.entry("mongodb", "[postgres2]"), Map.entry("arangodb", "[postgres2]"),
@@ -59,7 +61,7 @@ final class StoreSections {
                     BUILT.entrySet().stream().map(store -> KnownKey.read(store.getKey(), store.getValue().toArray(new String[0]))),
                     all().map(store -> KnownKey.read(store, "enabled")),
                     EMBEDDED.stream().map(store -> KnownKey.read(store, DIRECTORY)),
-                    // The other keys of a store depend on the version of its driver.
+                    // A store's remaining keys depend on its driver version.
                     all().map(store -> KnownKey.ignored(Set.of("filer"), store, "*", "*.*")),
                     BUILT.entrySet().stream().map(store -> KnownKey.read(
                             store.getKey() + ".*", with(store.getValue(), "enabled", "location").toArray(new String[0]))),
@@ -77,9 +79,10 @@ final class StoreSections {
     }
 
     /**
-     * The database that is chosen; empty for the store inside the filer.
+     * Returns the configured database, or empty for the embedded store.
      *
-     * @throws ConfigurationException if there are several, or it is not supported: with another store all files would seem to be lost
+     * @throws ConfigurationException if several are enabled or the store is unsupported, since falling back to another
+     *     store would make all files appear lost
      */
     static Optional<String> chosen(Configuration configuration) throws ConfigurationException {
         List<String> enabled = new ArrayList<>();
@@ -100,7 +103,7 @@ final class StoreSections {
         throw new ConfigurationException(store + ".enabled is set by " + configuration.origin(store + ".enabled") + ", but this release does not support that metadata store. The closest supported store is " + NEAREST.get(store));
     }
 
-    /** The key with the directory of the store inside the filer, if the file chooses one. */
+    /** Returns the key that sets the embedded store's directory, if the file configures one. */
     static Optional<String> directoryKey(Configuration configuration) throws ConfigurationException {
         for (String store : EMBEDDED) {
             String key = store + "." + DIRECTORY;
@@ -109,7 +112,7 @@ final class StoreSections {
         return Optional.empty();
     }
 
-    /** Databases that do not come with Kelp, such as {@code plugin.oracle}. */
+    /** Returns the enabled third-party stores, such as {@code plugin.oracle}. */
     private static List<String> plugins(Configuration configuration) throws ConfigurationException {
         List<String> enabled = new ArrayList<>();
         for (String key : configuration.keysInFiles()) {
@@ -120,10 +123,10 @@ final class StoreSections {
     }
 
     /**
-     * The databases that keep what is below some directories, such as {@code [redis2.archive]} with a {@code location}: their sections by
+     * Returns the sections of path-specific stores, such as {@code [redis2.archive]} with a {@code location}, keyed by
      * directory.
      *
-     * @throws ConfigurationException if they cannot be used as the file says: their files would seem to be lost
+     * @throws ConfigurationException if they cannot be used as configured, since their files would appear lost
      */
     static Map<EntryPath, String> forPaths(Configuration configuration) throws ConfigurationException {
         Map<EntryPath, String> sections = new TreeMap<>();
@@ -150,8 +153,8 @@ final class StoreSections {
         String text = configuration.text(key, "");
         try {
             EntryPath location = EntryPath.parse(text);
-            // Without the slash, SeaweedFS stores other paths in this database, and also the contents of directories whose names begin like
-            // this one.
+            // Without the trailing slash, SeaweedFS stores different paths in this database, and also matches
+            // directories whose names merely start with this one.
             if (!location.isRoot() && text.endsWith("/")) return location;
         } catch (EntryPathException wrong) {
             throw new ConfigurationException(key + ", set by " + configuration.origin(key) + ": " + wrong.getMessage(), wrong);

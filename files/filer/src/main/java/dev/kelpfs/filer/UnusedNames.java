@@ -18,16 +18,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the masters, when a filer stops, that no file of it has data. They remember each store of names, and delete no data that its files
- * may need while it is away; so a filer that is often started with an empty store would leave more and more to wait for.
+ * Deregisters a metadata store from the masters on shutdown if none of its files has data. The masters remember every
+ * metadata store and, while it is offline, do not delete data that its files may need. A filer that is repeatedly
+ * started with an empty store would otherwise leave a growing list of stores to wait for.
  *
- * <p>Nothing can need protection afterwards: the store is locked by this process until it is closed, which is later, and its ports are
- * closed already. Whoever opens the store again announces it to the masters, which remember it like a new one. If the masters do not
- * answer, they go on to remember it.
+ * <p>No data can need protection afterwards: this process holds the store's lock until it is closed, which happens
+ * later, and the ports are already closed. Any process that reopens the store announces it to the masters, which
+ * register it as new. If the masters do not respond, they keep the registration.
  */
 final class UnusedNames implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(UnusedNames.class);
-    /** A larger store counts as used. */
+    /** A store with more entries than this is assumed to be in use. */
     private static final int MOST_ENTRIES = 1000;
     private static final int TRIES = 5;
     private static final Duration PAUSE = Duration.ofMillis(50);
@@ -39,9 +40,11 @@ final class UnusedNames implements AutoCloseable {
     private final Ticker ticker;
 
     /**
-     * @param names of a store that no other process can open meanwhile
-     * @param masters a client that gives up soon
-     * @param store its signature
+     * Creates the shutdown hook.
+     *
+     * @param namespace the namespace of a store that no other process can open concurrently
+     * @param masters a client that fails fast
+     * @param store the store's signature
      */
     UnusedNames(Namespace names, KelpClient masters, int store, Ticker ticker) {
         this.names = names;
@@ -60,7 +63,7 @@ final class UnusedNames implements AutoCloseable {
                         .withDeadlineAfter(ANSWER_MILLIS, TimeUnit.MILLISECONDS).forgetServer(request));
                 return;
             } catch (KelpException refused) {
-                // The leader may learn a moment later that this filer has gone.
+                // The leader may not have noticed yet that this filer has disconnected.
                 boolean isEarly = ErrorCode.of(refused) == ErrorCode.STILL_CONNECTED;
                 if (!isEarly || attempt == TRIES) {
                     LOG.debug("failed to deregister this empty filer from the masters: {}", refused.getMessage());
@@ -85,7 +88,7 @@ final class UnusedNames implements AutoCloseable {
             EntryPath directory = directories.remove();
             names.list(directory, NameRange.ALL, entry -> {
                 isUsed[0] = entry.getChunksCount() > 0 || ++entries[0] > MOST_ENTRIES;
-                // A file can have entries below it, too.
+                // A file can also have child entries.
                 directories.add(directory.child(entry.getName()));
                 return !isUsed[0];
             });

@@ -1,13 +1,13 @@
 /**
- * The filer: a file system with names and directories on top of the volume servers, over gRPC and HTTP.
+ * The filer: a hierarchical file system on top of the volume servers, served over gRPC and HTTP.
  *
  * <p>Start at {@link dev.kelpfs.filer.FilerServer}, which starts a filer. Its settings are in
- * {@link dev.kelpfs.filer.FilerConfig}. The packages, from bottom to top: {@code entry} (paths and entries),
- * {@code store} (storage of entries), {@code changelog} (transactions and events), {@code rules} (settings by path),
- * {@code namespace} (all operations on entries), {@code lock} (locks of clients), {@code data} (deletion of chunks,
- * manifests), {@code subscription} (followers of the change log), {@code rpc} and {@code http} (the interfaces).
+ * {@link dev.kelpfs.filer.FilerConfig}. The packages, from the bottom up: {@code entry} (paths and entries),
+ * {@code store} (entry storage), {@code changelog} (transactions and events), {@code rules} (per-path settings),
+ * {@code namespace} (all operations on entries), {@code lock} (client locks), {@code data} (chunk deletion, manifests),
+ * {@code subscription} (change log subscribers), {@code rpc} and {@code http} (the interfaces).
  *
- * <p>The data of files is stored by volume servers; the filer has only the ids of the chunks.
+ * <p>File data is stored on volume servers; the filer stores only the chunk ids.
  */
 @NullMarked
 package dev.kelpfs.filer;

@@ -34,11 +34,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Messages that lack parts, or have numbers at their limits: they are refused or taken as they are, and break nothing. */
+/**
+ * Tests that messages with missing fields or extreme values are either rejected or accepted as is, and break nothing.
+ */
 class BadMessagesTest {
     /** The first assignment waits for new volumes. */
     private static final int ANSWER_SECONDS = 60;
-    /** These follow changes until their client leaves. */
+    /** These RPCs stream changes until the client disconnects. */
     private static final Set<String> ENDLESS = Set.of("SubscribeMetadata", "SubscribeLocalMetadata");
 
     private static TestDirectory directory;
@@ -75,7 +77,7 @@ class BadMessagesTest {
         }
     }
 
-    /** Sends one message without any field, whatever the kind of the call. */
+    /** Sends one empty message, regardless of the method type. */
     private static <A, B> Status sendEmpty(Channel channel, MethodDescriptor<A, B> method, int seconds) throws Exception {
         CompletableFuture<Status> ended = new CompletableFuture<>();
         ClientCall<A, B> call = channel.newCall(method, CallOptions.DEFAULT.withDeadlineAfter(seconds, TimeUnit.SECONDS));
@@ -129,7 +131,7 @@ class BadMessagesTest {
         }
     }
 
-    /** Refusing such an entry is right, too. */
+    /** Creates the entry, tolerating a clean rejection. */
     private static void create(FilerClient filer, Entry file) {
         try {
             filer.create(CreateEntryRequest.newBuilder().setDirectory("/").setEntry(file).build());

@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The client library for files with names, against a filer. */
+/** Tests the filer client library against a running filer. */
 class FilerClientTest {
     private static final Duration LIMIT = Await.LONGEST;
 
@@ -147,7 +147,10 @@ class FilerClientTest {
         assertThat(filer.find("/renamed/a")).isEmpty();
     }
 
-    /** Backups and checks list all directories: what they do not find is not saved, and its data is deleted as unused. */
+    /**
+     * Backups and fsck traverse all directories. A file that they do not find is not backed up, and its data is deleted
+     * as orphaned.
+     */
     @Test
     void filesWhoseWritersSkippedTheirDirectoriesAreListedFromAbove() throws IOException {
         CreateEntryRequest alone = CreateEntryRequest.newBuilder()
@@ -196,7 +199,7 @@ class FilerClientTest {
         }
     }
 
-    /** Before, a stop waited five seconds for them and cancelled them. */
+    /** Regression test: shutdown used to wait five seconds for these streams and then cancel them. */
     @Test
     void aStoppingFilerEndsTheStreamsOfItsEvents() throws IOException {
         Server stopping = cluster.filer("stopping", UnaryOperator.identity());
@@ -238,7 +241,10 @@ class FilerClientTest {
         assertThat(read("/read/file")).isEqualTo("1");
     }
 
-    /** A mount makes a hard link with two requests: the old name gets the id of the link, then the new one is created. */
+    /**
+     * A mount creates a hard link in two requests: it sets the link id on the existing entry, then creates the new
+     * entry.
+     */
     @Test
     void aFileWithTwoNamesIsOneFileUntilTheLastIsGone() throws Exception {
         store("/links/one", "old");
@@ -292,7 +298,7 @@ class FilerClientTest {
         assertThat(read("/symbolic/target/file")).isEqualTo("x");
     }
 
-    /** Without data it looked like a file of zeros. */
+    /** Regression test: a remote-only file has no chunks, so it used to read as all zeros. */
     @Test
     void aFileWhoseContentIsElsewhereIsNotReadAsZeros() throws IOException {
         filer.create(CreateEntryRequest.newBuilder().setDirectory("/elsewhere").setEntry(Entry.newBuilder().setName("f").setRemoteEntry(
@@ -325,7 +331,7 @@ class FilerClientTest {
         }
     }
 
-    /** Otherwise the data of a file that the first attempt made is deleted as unused. */
+    /** Otherwise the data of a file created by the first attempt would be deleted as unused. */
     @Test
     void aRefusalAfterAnAttemptWithoutResponseDoesNotMeanThatNothingWasChanged() throws IOException {
         AtomicInteger attempts = new AtomicInteger();

@@ -31,7 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 
-/** A master, a volume server and filers in this process, on free ports. */
+/** An in-process cluster of a master, a volume server and filers, on ephemeral ports. */
 public final class FilerCluster implements AutoCloseable {
     private final AtomicLong dataSyncs = new AtomicLong();
     private final Disk disk = new ForwardingDisk(RealDisk.create()) {
@@ -80,17 +80,17 @@ public final class FilerCluster implements AutoCloseable {
     }
 
     /**
-     * Starts a filer with a store of its own, in a group of its own. It reaches the volume server without a connection, as in
+     * Starts a filer with a dedicated store and group. It calls the volume server in-process, as in
      * {@code weed server}.
      *
-     * @param name of the store
-     * @param changes what differs from the usual configuration
+     * @param name the name of the store
+     * @param changes customizes the default configuration
      */
     public Server filer(String name, UnaryOperator<FilerConfig> changes) throws IOException {
         return cluster.add(factory(name, changes), runtime::environment).server();
     }
 
-    /** The same, but it reaches the volume server over HTTP, as a filer in a process of its own. */
+    /** Like {@link #filer}, but the filer reaches the volume server over HTTP, as a standalone filer process does. */
     public Server filerAlone(String name, UnaryOperator<FilerConfig> changes) throws IOException {
         return cluster.add(factory(name, changes).withoutLocalVolumes(), runtime::environment).server();
     }
@@ -99,12 +99,12 @@ public final class FilerCluster implements AutoCloseable {
         return ClusterBuilder.filer(directory.resolve(name), config -> changes.apply(config.withGroup(name)));
     }
 
-    /** The files of the filer that was started last, as gateways in its process get them. */
+    /** Returns the file API of the most recently started filer, as in-process gateways see it. */
     public LocalFiles files() {
         return cluster.files();
     }
 
-    /** How often the data files of volumes were synced so far. */
+    /** Returns the number of times that volume data files have been synced. */
     public long dataSyncs() {
         return dataSyncs.get();
     }
@@ -113,12 +113,14 @@ public final class FilerCluster implements AutoCloseable {
         return cluster.master().address();
     }
 
-    /** The gRPC calls of a filer. */
+    /** Returns a gRPC stub for a filer. */
     public SeaweedFilerBlockingStub calls(Server filer) {
         return SeaweedFilerGrpc.newBlockingStub(channels.to(filer.address())).withDeadlineAfter(60, TimeUnit.SECONDS);
     }
 
-    /** Sets the rules of paths as {@code fs.configure} does, because HTTP has no access to their directory. */
+    /**
+     * Sets the path rules over gRPC, as {@code fs.configure} does, because their directory is not accessible over HTTP.
+     */
     public void setRules(Server filer, String rules) {
         Entry file = Entry.newBuilder().setName("filer.conf").setContent(ByteString.copyFromUtf8(rules))
                 .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setFileSize(rules.length())).build();

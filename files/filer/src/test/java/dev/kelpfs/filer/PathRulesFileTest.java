@@ -17,12 +17,13 @@ import org.junit.jupiter.api.Test;
 class PathRulesFileTest {
     private static final String RULES = "{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/fixed/\", \"readOnly\": true}]}";
 
-    /** Without its rules, a filer took files where they are forbidden. */
+    /** Regression test: a filer that could not load its rules accepted writes to forbidden paths. */
     @Test
     void aFilerThatCannotReadItsRulesTakesNoDataUntilItCan() throws Exception {
         try (TestDirectory directory = TestDirectory.create("path-rules-file"); FilerCluster cluster = FilerCluster.start(directory)) {
             try (Server before = cluster.filerAlone("names", UnaryOperator.identity())) {
-                // A file that is stored there would be inside its entry.
+                // Upload elsewhere and rename, because a file written there directly would be stored inline in its
+                // entry.
                 assertThat(put(before, "/elsewhere", RULES)).isEqualTo(201);
                 cluster.setRules(before, "{}");
                 cluster.calls(before).atomicRenameEntry(AtomicRenameEntryRequest.newBuilder().setOldDirectory("/").setOldName("elsewhere")

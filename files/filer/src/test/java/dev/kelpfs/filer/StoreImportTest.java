@@ -30,7 +30,10 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The store in the resources was written with the library of SeaweedFS, github.com/syndtr/goleveldb; one file is only in its log. */
+/**
+ * Tests importing a SeaweedFS store. The fixture was written with github.com/syndtr/goleveldb, the library that
+ * SeaweedFS uses; one file exists only in its log.
+ */
 class StoreImportTest {
     @TempDir
     Path directory;
@@ -55,7 +58,10 @@ class StoreImportTest {
         }
     }
 
-    /** Clients of SeaweedFS can store files without making their directories. Names of directories are not in the rows of their files. */
+    /**
+     * SeaweedFS clients can store files without creating their parent directories, and a file's row does not contain
+     * its directory's name.
+     */
     @Test
     void countsFilesWhoseDirectoryHasNoEntry() throws Exception {
         Path old = Files.createDirectory(directory.resolve("old"));
@@ -68,7 +74,10 @@ class StoreImportTest {
         assertThat(StoreImport.run(old, directory.resolve("filer"), RealDisk.create(), names -> { })).isEqualTo(new Result(1, 3));
     }
 
-    /** Adds a record to a log: sequence number u64, number of changes u32, a deletion (0), length of the key, key. */
+    /**
+     * Appends a deletion record to a log: sequence number (u64), change count (u32), type (0 for deletion), key length,
+     * key.
+     */
     private static void delete(String parent, String name, Path store) throws Exception {
         byte[] hash = MessageDigest.getInstance("MD5").digest(parent.getBytes(UTF_8));
         byte[] record = ByteBuffer.allocate(14 + hash.length + name.length()).order(ByteOrder.LITTLE_ENDIAN)
@@ -88,7 +97,7 @@ class StoreImportTest {
         }
     }
 
-    /** A bucket has a database of its own there. */
+    /** In this layout, each bucket has a separate database. */
     @Test
     void copiesBucketsFromTheirOwnDatabases() throws Exception {
         Path old = Path.of(StoreImportTest.class.getResource("filerldb3/_main").toURI()).getParent();

@@ -28,8 +28,8 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 /**
- * What every file tree does, wherever its filer is. The filer of the tests has chunks of at most 1 MiB and the rules in
- * {@link #RULES}.
+ * Contract tests for every file tree, whether its filer is local or remote. The filer under test must use chunks of at
+ * most 1 MiB and the rules in {@link #RULES}.
  */
 abstract class FileTreeContract {
     static final String RULES = """
@@ -41,13 +41,13 @@ abstract class FileTreeContract {
 
     abstract FileTree files();
 
-    /** How often data of volumes was taken to the disk so far. */
+    /** Returns the number of times that volume data has been synced to disk. */
     abstract long dataSyncs();
 
-    /** Whether the cluster has this data, and has not marked it as deleted. */
+    /** Returns whether the cluster has this data and has not marked it as deleted. */
     abstract boolean isStored(FileId id) throws IOException;
 
-    /** A directory that only this tree uses. */
+    /** Returns the name of a directory that only this tree uses. */
     abstract String name();
 
     @Test
@@ -62,7 +62,7 @@ abstract class FileTreeContract {
         assertThat(read(path)).isEqualTo(bytes(100));
     }
 
-    /** Mounts, WebDAV and others could delete what only some users of S3 may. */
+    /** Otherwise mounts, WebDAV and other gateways could delete objects that only certain S3 users may delete. */
     @Test
     void aLockedObjectIsDeletedOnlyByAGatewayThatChecksWhoMay() throws IOException {
         EntryPath path = EntryPath.parse("/" + name() + "/locked");
@@ -78,7 +78,7 @@ abstract class FileTreeContract {
         assertThat(files().find(path)).isEmpty();
     }
 
-    /** Parts of an upload are deleted when it is complete. */
+    /** The parts of an upload are deleted when it completes. */
     @Test
     void aRuleDoesNotProtectWhatIsUnfinished() throws IOException {
         EntryPath path = EntryPath.parse("/fixed/part-" + name());
@@ -122,7 +122,7 @@ abstract class FileTreeContract {
         assertThatThrownBy(() -> write(EntryPath.parse("/closed/" + name()), bytes(10))).hasMessageContaining("read only");
     }
 
-    /** The data of a refused file would stay for ever. */
+    /** Otherwise the data of a rejected file would leak. */
     @Test
     void theContentOfARefusedFileIsDeleted() throws Exception {
         EntryPath path = EntryPath.parse("/" + name() + "/directory/file");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** The contract of file trees, for a filer in this process and for the same one over the network. */
+/** Runs the file tree contract against one filer, both in-process and over the network. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FileTreeTest {
     private TestDirectory directory;
@@ -53,7 +53,7 @@ class FileTreeTest {
         directory.close();
     }
 
-    /** As {@code weed filer.copy} writes files. */
+    /** Writes files the way {@code weed filer.copy} does. */
     @Test
     void aFileOfTheClientLibraryIsProtectedWhereARuleSaysSo() throws IOException {
         try (FilerClient client = FilerClient.connect(FilerClientOptions.of(filer.address()))) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Files that gateways have open while others change them, and while servers fail. */
+/** Tests files that gateways hold open during concurrent changes and server failures. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OpenFileTest {
     private static final EntryPath PATH = EntryPath.parse("/open/file");
@@ -35,7 +35,7 @@ class OpenFileTest {
     private FilerCluster cluster;
     private FaultyTree files;
 
-    /** Fails when it is told to. */
+    /** A file tree that injects failures on demand. */
     private static final class FaultyTree extends ForwardingFileTree {
         volatile int refusedPieces;
         volatile boolean losesAnswer;
@@ -100,7 +100,7 @@ class OpenFileTest {
         }
     }
 
-    /** The file became the new one with a hole. */
+    /** Regression test: the new content was committed with a hole in it. */
     @Test
     void afterAPieceWasLostNothingIsCommitted() throws Exception {
         store("the old content");

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs an action after changes of entries in a directory of a filer in another process. After an interruption the action runs too,
+ * Runs an action whenever entries change in a directory of a remote filer. The action also runs after a reconnect,
  * because changes may have been missed.
  */
 final class DirectoryWatch implements AutoCloseable {
@@ -45,7 +45,7 @@ final class DirectoryWatch implements AutoCloseable {
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 ChangeStream changes = open(filer.latestChangeNanos());
-                // Whatever changed before this time is seen by reading.
+                // Earlier changes are picked up by reading the current state.
                 action.run();
                 isLost = false;
                 for (Optional<SubscribeMetadataResponse> next = changes.next(); next.isPresent(); next = changes.next()) {
@@ -60,7 +60,7 @@ final class DirectoryWatch implements AutoCloseable {
         }
     }
 
-    /** The filer also sends changes in directories below this one. */
+    /** Returns whether the event is directly in this directory. The filer also sends changes in subdirectories. */
     private boolean isHere(SubscribeMetadataResponse event) {
         return event.getDirectory().equals(directory.toString())
                 || event.getEventNotification().getNewParentPath().equals(directory.toString());

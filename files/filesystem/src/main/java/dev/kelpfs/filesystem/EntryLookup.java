@@ -8,16 +8,16 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Reads entries of the filer, outside of transactions or inside. */
+/** Reads filer entries, inside or outside a transaction. */
 public interface EntryLookup {
     Optional<Entry> find(EntryPath path) throws IOException;
 
-    /** Lists a directory, sorted by the bytes of the names, until the visitor returns false. */
+    /** Lists a directory in byte order of the names, until the visitor returns false. */
     void list(EntryPath directory, NameRange names, Predicate<Entry> visitor) throws IOException;
 
     /**
-     * Reads in a transaction, which locks what is found. Listings show the state before the transaction, so they must
-     * come before changes, and the directory must have been found before.
+     * Returns a lookup within a transaction, which locks the entries it finds. Listings show the state before the
+     * transaction, so they must precede any changes, and the directory must have been looked up first.
      */
     static EntryLookup in(Changes changes, FileTree files) {
         return new EntryLookup() {

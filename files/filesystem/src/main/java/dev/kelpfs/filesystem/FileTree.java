@@ -15,117 +15,145 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The files of a cluster, for gateways. Safe for all threads; calls block for a limited time, apart from waiting for clients.
+ * A gateway's view of the files in a cluster. Thread-safe; calls block for a bounded time, except when waiting for
+ * clients.
  *
- * <p>All methods throw {@link IOException} if the filer or volume servers failed, and a
- * {@link dev.kelpfs.filerclient.FilerException} with the reason if the filer refuses the request.
+ * <p>All methods throw {@link IOException} if the filer or volume servers fail, and a
+ * {@link dev.kelpfs.filerclient.FilerException} with the reason if the filer rejects the request.
  */
 public interface FileTree extends EntryLookup {
-    /** The parent directory of all buckets. */
+    /** Returns the parent directory of all buckets. */
     EntryPath buckets();
 
-    /** A transaction on several entries. For the thread that runs the {@link Step}. */
+    /** A transaction over several entries. Confined to the thread that runs the {@link Step}. */
     interface Changes {
-        /** Finds an entry and locks it until the end of the transaction. */
+        /** Looks up an entry and locks it until the transaction ends. */
         Optional<Entry> find(EntryPath path) throws IOException;
 
-        /** Whether the directory is empty; locks it until the end of the transaction. */
+        /** Returns whether the directory is empty, and locks it until the transaction ends. */
         boolean isEmpty(EntryPath directory) throws IOException;
 
         /**
-         * Creates or replaces an entry, and creates its parent directories. Data that only the old entry had is deleted. A file with new
-         * content is taken for complete: rules of its path may protect it from now on.
+         * Creates or replaces an entry, creating parent directories as needed. Data referenced only by the old entry is
+         * deleted. A file with new content is considered complete, so path rules may protect it from now on.
          */
         void put(EntryPath path, Entry entry) throws IOException;
 
-        /** Stores an unfinished entry, such as a part of an upload. It can be changed and deleted later under any rule. */
+        /**
+         * Stores an incomplete entry, such as an upload part, which can later be modified or deleted regardless of path
+         * rules.
+         */
         void putUnfinished(EntryPath path, Entry entry) throws IOException;
 
-        /** Deletes an entry if it exists; directories with their contents. */
+        /** Deletes an entry if it exists; directories are deleted recursively. */
         void delete(EntryPath path) throws IOException;
 
         /** Deletes an entry but keeps its data, because another entry uses it. */
         void deleteKeepingData(EntryPath path) throws IOException;
     }
 
-    /** Changes entries. It may run more than once, so it must not have other side effects. If it throws, nothing is changed. */
+    /**
+     * The body of a transaction. It may run more than once, so it must have no other side effects. If it throws,
+     * nothing is changed.
+     */
     @FunctionalInterface
     interface Step<T> {
         T run(Changes changes) throws IOException;
     }
 
     /**
-     * Runs several changes atomically.
+     * Applies several changes atomically.
      *
-     * @param paths paths to lock, as far as they are known in advance
+     * @param paths the paths to lock, to the extent known in advance
      */
     <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException;
 
-    /** The same for S3 gateways, which check who may end a lock of an object in the mode GOVERNANCE. Others cannot. */
+    /**
+     * Like {@link #change}, but for S3 gateways, which authorize bypassing a GOVERNANCE mode object lock themselves.
+     * Other callers cannot bypass it.
+     */
     <T> T changeObjects(Collection<EntryPath> paths, Step<T> step) throws IOException;
 
-    /** Renames an entry, a directory with its contents, in one step. Replaces a file or an empty directory, and creates missing parents. */
+    /**
+     * Atomically renames a file or directory tree. Replaces an existing file or empty directory, and creates missing
+     * parents.
+     */
     void rename(EntryPath from, EntryPath to) throws IOException;
 
     /**
-     * Writes a file: stores its content, and then runs the step that makes an entry of it, usually by {@link #change}. If that is refused,
-     * the content is deleted again.
+     * Writes a file: stores its content, then runs the step that creates its entry, usually through {@link #change}. If
+     * the entry is rejected, the content is deleted.
      *
-     * @param path path of the file, whose rules decide about its data
-     * @param content read to its end by this thread; closed by the caller
-     * @param preparation checks the content when all of it is stored
+     * @param path the file's path, whose rules apply to the data
+     * @param content read to the end by the calling thread; the caller closes it
+     * @param preparation validates the content once it is fully stored
      */
     <P, T> T write(
             EntryPath path, InputStream content, WriteTerms terms, ContentCommit.Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step) throws IOException;
 
-    /** Stores a piece of a file whose entry is written later, with all pieces. The caller has to {@link #discard} it if that fails. */
+    /**
+     * Stores one part of a file whose entry is written later, with all its parts. If that fails, the caller must
+     * {@link #discard} the part.
+     */
     WrittenContent store(EntryPath path, InputStream content, WriteTerms terms) throws IOException;
 
-    /** Deletes data that no entry refers to. */
+    /** Deletes data that no entry references. */
     void discard(Collection<FileChunk> unused) throws IOException;
 
-    /** The entry with its content in chunks. Content at a mounted remote storage is fetched into the cluster first. */
+    /**
+     * Returns the entry with its content in chunks, first fetching it into the cluster if it is in mounted remote
+     * storage.
+     */
     Entry fetch(EntryPath path, Entry entry) throws IOException;
 
-    /** Opens a byte range of content in chunks. */
+    /** Opens a byte range of chunked content. */
     InputStream open(List<FileChunk> chunks, long offset, long length) throws IOException;
 
-    /** Content in chunks as it is sent to clients. */
+    /** Returns chunked content as a source for client responses. */
     default ContentSource content(List<FileChunk> chunks, long bytes) {
         return StoredContent.of((from, count) -> open(chunks, from, count), bytes);
     }
 
-    /** The time of the latest change, in nanoseconds since 1970 by the filer's clock. All events up to it can be read. */
+    /**
+     * Returns the time of the latest change, in nanoseconds since the epoch on the filer's clock. All events up to that
+     * time are readable.
+     */
     long latestChange() throws IOException;
 
-    /** Receives the events of changes. */
+    /** Receives change events. */
     @FunctionalInterface
     interface Visitor {
         void visit(SubscribeMetadataResponse event);
     }
 
-    /** Visits the events after a time and up to another one, in their order. */
+    /** Visits the events after one time, up to and including another, in order. */
     void readChanges(long afterNanos, long untilNanos, Visitor visitor) throws IOException;
 
-    /** Receives events as they come. */
+    /** Receives events as they occur. */
     @FunctionalInterface
     interface Follower {
-        /** @param message with an event; one without says that there is no other one up to its time */
+        /**
+         * Handles one message.
+         *
+         * @param message an event; a message without one indicates that there are no further events up to its timestamp
+         */
         void next(SubscribeMetadataResponse message) throws IOException;
     }
 
     /**
-     * Passes on the events in the directory of the buckets after a time, in their order, and then those that come. Only events that the
-     * follower has not seen need memory. Ends when the follower throws, the thread is interrupted, or the filer stops.
+     * Delivers the events in the buckets directory after the given time in order, then follows new ones. Only events
+     * that the follower has not yet seen use memory. Ends when the follower throws, the thread is interrupted, or the
+     * filer stops.
      *
-     * @throws ForgottenChangesException if events after this time are not kept any more; 0 begins with the oldest that are
+     * @throws ForgottenChangesException if events after that time are no longer retained; 0 starts at the oldest
+     *     retained event
      */
     void follow(long afterNanos, Follower follower) throws IOException;
 
     /**
-     * Registers an action that runs after changes of entries in a directory. It may run once for several of them. Several
-     * may watch the same directory.
+     * Registers an action to run after entries in a directory change. Several changes may be coalesced into one run. A
+     * directory can have multiple watchers.
      */
     void watch(EntryPath directory, Runnable action);
 }

@@ -2,7 +2,7 @@ package dev.kelpfs.filesystem;
 
 import java.io.IOException;
 
-/** Changes that somebody wants to follow are so old that the filer does not have them any more. */
+/** Thrown when the requested changes are older than the filer's change log retention. */
 public final class ForgottenChangesException extends IOException {
     private static final long serialVersionUID = 1L;
 

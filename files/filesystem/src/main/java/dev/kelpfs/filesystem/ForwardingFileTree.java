@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Passes all calls on to another tree. Subclasses change some of them. */
+/** Forwards all calls to another tree. Subclasses override the ones they need. */
 public abstract class ForwardingFileTree implements FileTree {
     private final FileTree files;
 

@@ -195,7 +195,7 @@ public final class LocalFileTree implements FileTree {
         return files.reader().open(chunks, offset, length);
     }
 
-    /** The volume server in this process sends its chunks itself, without copies. */
+    /** Returns a content source whose chunks the in-process volume server sends directly, with zero-copy. */
     @Override
     public ContentSource content(List<FileChunk> chunks, long bytes) {
         MemoryReads.noteContent(chunks, bytes);

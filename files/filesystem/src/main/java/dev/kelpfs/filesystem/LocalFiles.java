@@ -16,25 +16,25 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Direct access to the files of a filer, for gateways in the same process. Close the gateways before the filer.
+ * Direct access to a filer's files for in-process gateways. Close the gateways before the filer.
  *
- * @param log log of changes
- * @param local the volume server in the same process, if there is one
- * @param remote fetches the content of files that is at a remote storage
- * @param folding must be called with entries that have many chunks
+ * @param log the change log
+ * @param local the in-process volume server, if any
+ * @param remote fetches file content from remote storage
+ * @param manifestWriter must be called for entries with many chunks
  * @param buckets the directory that holds the buckets
- * @param masters of the cluster
- * @param readiness tells why no file with data can be served; empty if some can
+ * @param masters the cluster's masters
+ * @param readiness supplies the reason no file data can be served, or empty if some can
  */
 public record LocalFiles(
         Namespace names, ChangeLog log, ChunkReader reader, Optional<LocalVolumes> local, RemoteFiles remote, FileWriter writer,
         ManifestWriter folding, EntryPath buckets, List<ServerAddress> masters, Supplier<Optional<String>> readiness) {
-    /** The same files, with all new data encrypted. */
+    /** Returns a view of the same files that encrypts all new data. */
     public LocalFiles withEncryption() {
         return new LocalFiles(names, log, reader, local, remote, writer.encrypting(), folding, buckets, masters, readiness);
     }
 
-    /** Finds an entry without waiting for anything; for event loops. Empty if it is not known now. */
+    /** Looks up an entry without blocking, for use on event loops. Returns empty if it is not immediately available. */
     public Optional<Entry> findNow(EntryPath path) throws IOException {
         return names.findNow(path);
     }

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * Lets a handler run on an event loop, where it must not wait: a filer in the same process then finds only entries that are in memory.
- * Whatever would wait ends the attempt. For one request.
+ * Lets a handler run on an event loop, where it must not block. An in-process filer then finds only entries that are in
+ * memory, and any operation that would block aborts the attempt. Scoped to one request.
  */
 public final class MemoryReads {
     private static final ScopedValue<MemoryReads> CURRENT = ScopedValue.newInstance();
@@ -20,22 +20,26 @@ public final class MemoryReads {
     private final Optional<Entry> entry;
     private Optional<SmallFile> file = Optional.empty();
 
-    /** @param entry that was found at this path a moment ago, so that it need not be found again */
+    /**
+     * Creates an attempt for a request on a file.
+     *
+     * @param entry the entry just found at this path, which saves a second lookup
+     */
     public MemoryReads(EntryPath path, Entry entry) {
         this.path = path;
         this.entry = Optional.of(entry);
     }
 
-    /** For a request that is about no file. */
+    /** Creates an attempt for a request that does not target a file. */
     public MemoryReads() {
         this.path = EntryPath.ROOT;
         this.entry = Optional.empty();
     }
 
-    /** A file at the volume server in this process. */
+    /** A file on the in-process volume server. */
     public record SmallFile(FileId id, long bytes) {}
 
-    /** Ends an attempt. The handler has had no effect. */
+    /** Aborts an attempt. The handler has had no side effects. */
     public static final class WouldWaitException extends RuntimeException {
         private static final long serialVersionUID = 1L;
         @SuppressWarnings("StaticAssignmentOfThrowable") // has no stack trace; shared to avoid allocation on the read path
@@ -46,28 +50,34 @@ public final class MemoryReads {
         }
     }
 
-    /** @throws WouldWaitException if it needs a thread that may wait */
+    /**
+     * Runs a handler in non-blocking mode.
+     *
+     * @throws WouldBlockException if it needs a thread that may block
+     */
     public <T> T during(Callable<T> handling) throws Exception {
         return ScopedValue.where(CURRENT, this).call(handling::call);
     }
 
-    /** The file that is the whole content of the object; empty if it is large, or kept in another way. */
+    /**
+     * Returns the file that holds the object's entire content, or empty if the object is large or stored differently.
+     */
     public Optional<SmallFile> file() {
         return file;
     }
 
-    /** Whether the caller must not wait. */
+    /** Returns whether the caller must not block. */
     static boolean isOn() {
         return CURRENT.isBound();
     }
 
-    /** The entry that this attempt began with; empty for other paths. */
+    /** Returns the entry this attempt started with, or empty for any other path. */
     static Optional<Entry> known(EntryPath path) {
         MemoryReads reads = CURRENT.get();
         return reads.path.equals(path) ? reads.entry : Optional.empty();
     }
 
-    /** Ends the attempt, if there is one. Called before everything that waits. */
+    /** Aborts the current attempt, if any. Called before every blocking operation. */
     public static void requireWaiting() {
         if (isOn()) throw unknown();
     }
@@ -76,7 +86,7 @@ public final class MemoryReads {
         return WouldWaitException.ONLY;
     }
 
-    /** Notes the content that the response will have. */
+    /** Records the content that the response will carry. */
     static void noteContent(List<FileChunk> chunks, long bytes) {
         if (isOn()) CURRENT.get().file = LocalContent.onlyChunk(chunks, bytes).map(id -> new SmallFile(id, bytes));
     }

@@ -3,7 +3,7 @@ package dev.kelpfs.filesystem;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Opens ranges of the content of one object. */
+/** Opens byte ranges of one object's content. */
 @FunctionalInterface
 public interface RangeSource {
     InputStream open(long from, long count) throws IOException;

@@ -33,7 +33,7 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteFileTree.class);
     private static final int FIRST_PAGE = 16;
     private static final int LARGEST_PAGE = 1024;
-    /** Attempts to reach a filer at the start; each takes as long as the client retries a request. */
+    /** Number of attempts to reach a filer at startup. Each lasts as long as the client's retry timeout. */
     private static final int START_ATTEMPTS = 4;
 
     private final FilerClient filer;
@@ -48,10 +48,11 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
     }
 
     /**
-     * Connects to a filer, and waits for some minutes until one answers.
+     * Connects to a filer, waiting up to several minutes for one to respond.
      *
-     * @param readTokens signs tokens to read files at the volume servers; empty if there is no key
-     * @throws IOException if none answers, or if it is no filer of Kelp, which alone changes several entries in one step
+     * @param readTokens signs read tokens for the volume servers; returns an empty string if there is no key
+     * @throws IOException if no filer responds, or if it is not a Kelp filer, since only Kelp supports multi-entry
+     *     transactions
      */
     public static RemoteFileTree connect(FilerClientOptions options, Function<FileId, String> readTokens) throws IOException {
         FilerClient client = FilerClient.connect(options, readTokens);
@@ -85,7 +86,7 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
         }
     }
 
-    /** The masters of the cluster. */
+    /** Returns the cluster's masters. */
     public List<ServerAddress> masters() {
         return masters;
     }
@@ -206,7 +207,7 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
         }
     }
 
-    /** Asks for the changes in the directory of the buckets. */
+    /** Builds a subscription request for changes in the buckets directory. */
     static SubscribeMetadataRequest changes(EntryPath buckets, long afterNanos) {
         return SubscribeMetadataRequest.newBuilder()
                 .setClientName("s3").setPathPrefix(buckets + "/").setSinceNs(afterNanos).setClientSupportsIdleHeartbeat(true).build();

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
-/** The content of a file in chunks, which are read while it is sent. */
+/** The content of a chunked file, read as it is sent. */
 public final class StoredContent implements ContentSource {
     private final RangeSource source;
     private final long bytes;
@@ -20,12 +20,12 @@ public final class StoredContent implements ContentSource {
         this.bytes = bytes;
     }
 
-    /** Content that is opened range by range. */
+    /** Returns content that is opened one range at a time. */
     public static ContentSource of(RangeSource source, long bytes) {
         return new StoredContent(source, bytes);
     }
 
-    /** The content of an entry, from its chunks or from the entry itself. */
+    /** Returns an entry's content, whether chunked or inline. */
     public static ContentSource of(FileTree files, Entry entry) {
         if (!entry.getContent().isEmpty()) return new InMemoryContent(entry.getContent().toByteArray());
         return new StoredContent((from, count) -> files.open(entry.getChunksList(), from, count), EntryContent.size(entry));
@@ -58,6 +58,6 @@ public final class StoredContent implements ContentSource {
 
     @Override
     public void close() {
-        // No resources are open between two calls.
+        // No resources are held between calls.
     }
 }

@@ -1,7 +1,7 @@
 /**
- * The file tree as gateways see it: entries by path, the content of files, and their changes. Start at
- * {@link dev.kelpfs.filesystem.FileTree}. {@link dev.kelpfs.filesystem.LocalFileTree} is the tree of a filer in this process,
- * {@link dev.kelpfs.filesystem.RemoteFileTree} the tree of filers in other processes.
+ * The gateways' view of the file tree: entries by path, file content, and change events. Start at
+ * {@link dev.kelpfs.filesystem.FileTree}. {@link dev.kelpfs.filesystem.LocalFileTree} is backed by an in-process filer,
+ * and {@link dev.kelpfs.filesystem.RemoteFileTree} by remote filers.
  */
 @NullMarked
 package dev.kelpfs.filesystem;

@@ -9,24 +9,30 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds the bucket of a path, and checks names of buckets. The data of a bucket is in the collection with its name.
- * Pure. Source: docs/protocol/filer.md, Directories and buckets.
+ * Maps paths to buckets and validates bucket names. A bucket's data is stored in the collection of the same name.
+ * Immutable. Source: docs/protocol/filer.md, Directories and buckets.
  *
  * @param directory the parent directory of all buckets
  */
 public record BucketPaths(EntryPath directory) {
-    /** The versions of an object are in a directory beside it, whose name has this end. */
+    /** Suffix of the sibling directory that holds an object's versions. */
     private static final String VERSIONS_SUFFIX = ".versions";
-    /** The directory of unfinished uploads in each bucket. */
+    /** The directory in each bucket that holds incomplete uploads. */
     private static final String UPLOADS = ".uploads";
     private static final String VERSIONING = "Seaweed-X-Amz-Versioning";
     private static final String LOCK = "Seaweed-X-Amz-Object-Lock-Enabled";
-    /** Marks a bucket whose collection had other data when the bucket was made. It is not deleted with the bucket. */
+    /**
+     * Marks a bucket whose collection already contained data when the bucket was created. Such a collection is not
+     * deleted with the bucket.
+     */
     private static final String SHARES_COLLECTION = "kelp.shares-collection";
     private static final Pattern ALLOWED = Pattern.compile("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]");
     private static final Pattern RESERVED = Pattern.compile(".*\\.\\..*|[0-9]+(\\.[0-9]+){3}|xn--.*|.*-s3alias|filemeta");
 
-    /** The name of the bucket that contains this path. The bucket itself is in none, and neither is a plain file beside the buckets. */
+    /**
+     * Returns the name of the bucket that contains this path. Neither a bucket itself nor a plain file next to the
+     * buckets is in a bucket.
+     */
     public Optional<String> of(EntryPath path) {
         if (!path.isBelow(directory) || path.isIn(directory)) return Optional.empty();
         int from = directory.isRoot() ? 1 : directory.toString().length() + 1;
@@ -34,25 +40,30 @@ public record BucketPaths(EntryPath directory) {
         return name.startsWith(".") ? Optional.empty() : Optional.of(name);
     }
 
-    /** Whether a path belongs to an unfinished upload in parts. It has the attributes that the object will get, but is none. */
+    /**
+     * Returns whether a path belongs to an incomplete multipart upload, which carries the future object's attributes
+     * but is not an object.
+     */
     boolean isInUpload(EntryPath path) {
         Optional<String> bucket = of(path);
         return bucket.isPresent() && path.isBelow(directory.child(bucket.get()).child(UPLOADS));
     }
 
-    /** The directory that holds the versions of an object, if it has any. Objects whose names leave no room for the suffix have none. */
+    /**
+     * Returns the directory that would hold an object's versions, or empty if the name is too long to take the suffix.
+     */
     static Optional<EntryPath> versionsOf(EntryPath object) {
         String name = object.name() + VERSIONS_SUFFIX;
         boolean fits = name.getBytes(StandardCharsets.UTF_8).length <= EntryPath.MAX_NAME_BYTES;
         return fits ? Optional.of(object.parent().child(name)) : Optional.empty();
     }
 
-    /** Whether a bucket keeps versions of its objects, or did once. */
+    /** Returns whether a bucket has, or ever had, versioning enabled. */
     static boolean hasVersions(Entry bucket) {
         return bucket.containsExtended(VERSIONING) || bucket.containsExtended(LOCK);
     }
 
-    /** Whether objects of a bucket can be locked. */
+    /** Returns whether a bucket has Object Lock enabled. */
     static boolean hasLocks(Entry bucket) {
         return bucket.containsExtended(LOCK);
     }
@@ -73,14 +84,20 @@ public record BucketPaths(EntryPath directory) {
         return ALLOWED.matcher(text).matches() && !RESERVED.matcher(text).matches();
     }
 
-    /** @throws NamespaceException if this path is a bucket with a name that is invalid in S3; called only for new entries */
+    /**
+     * Validates the name of a new entry.
+     *
+     * @throws NamespaceException if the path is a bucket whose name is invalid in S3
+     */
     void requireName(EntryPath made) throws NamespaceException {
         if (!isBucket(made) || isName(made.name())) return;
         throw new NamespaceException(Reason.INVALID, "\"" + made.name() + "\" is not a valid bucket name: use 3 to 63 lowercase letters, digits, dots and hyphens, and avoid" + " reserved patterns");
     }
 
     /**
-     * @param isDirectory whether a directory is moved
+     * Validates a move.
+     *
+     * @param isDirectory whether a directory is being moved
      * @throws NamespaceException if the move would leave data in the wrong collection
      */
     void requireMove(EntryPath from, EntryPath to, boolean isDirectory) throws NamespaceException {

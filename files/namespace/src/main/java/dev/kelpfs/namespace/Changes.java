@@ -15,18 +15,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Several changes that become visible atomically. Reads through this object include them. For the thread that runs the
- * {@link Namespace#change}.
+ * A set of changes that become visible atomically. Reads through this object see the pending changes. Confined to the
+ * thread that runs {@link Namespace#change}.
  */
 public final class Changes {
     private final LockedTransaction change;
     private final Writes writes;
     private final Deletes deletes;
     private final MovedFiles moved;
-    /** Files that were deleted without their data, which another entry takes over. */
+    /** Files deleted without their data, which another entry takes over. */
     private final Map<EntryPath, Entry> released = new HashMap<>();
     private final List<FileChunk> copies = new ArrayList<>();
-    /** Files that have a shorter life at their new path, with the data of a longer one. */
+    /** Files that have a shorter TTL at their new path but whose data still has the longer one. */
     private final Map<EntryPath, Entry> shortened = new HashMap<>();
 
     Changes(LockedTransaction change, Writes writes, Deletes deletes, MovedFiles moved) {
@@ -36,33 +36,37 @@ public final class Changes {
         this.deletes = deletes;
     }
 
-    /** Finds an entry and locks it until the end of the change. */
+    /** Looks up an entry and locks it until the transaction ends. */
     public Optional<Entry> find(EntryPath path) throws IOException {
         change.held.require(path);
         return change.entries.find(path);
     }
 
-    /** Lists a directory and locks it until the end of the change. Stops when the visitor returns false. */
+    /** Lists a directory and locks it until the transaction ends. Stops when the visitor returns false. */
     public void list(EntryPath directory, NameRange names, EntryVisitor visitor) throws IOException {
         change.held.require(directory);
         EntryPages.show(change.entries, directory, names, visitor);
     }
 
-    /** See {@link Namespace#create}. @return the entry as it is now */
+    /**
+     * Creates or replaces an entry; see {@link Namespace#create}.
+     *
+     * @return the resulting entry
+     */
     public Entry create(EntryPath path, Entry entry, WriteOptions options) throws NamespaceException, IOException {
         Entry wanted = adopted(path, entry);
         return writes.write(change, path, current -> wanted, options, true);
     }
 
     /**
-     * A file that was deleted before and comes again at another path is moved, and follows the rules for that. What an upload becomes has
-     * other attributes, and the time to live that its data was stored with.
+     * Treats a file that was deleted and then recreated at another path as moved, and applies the rules for moves. A
+     * completed upload does not count: it has different attributes and keeps the TTL its data was stored with.
      */
     private Entry adopted(EntryPath path, Entry entry) throws IOException {
         if (entry.getChunksCount() == 0) return entry;
         for (Map.Entry<EntryPath, Entry> each : released.entrySet()) {
             if (!isSame(each.getValue(), entry) || each.getKey().equals(path)) continue;
-            // If a lock is missing, all begins anew: that is cheaper before data is copied.
+            // A missing lock restarts the transaction, which is cheaper before the data is copied.
             change.held.require(path);
             Entry adopted = moved.adopted(each.getKey(), path, entry);
             if (!adopted.getChunksList().equals(entry.getChunksList())) copies.addAll(adopted.getChunksList());
@@ -78,29 +82,33 @@ public final class Changes {
                 && old.getAttributes().getMtime() == entry.getAttributes().getMtime();
     }
 
-    /** Clients name chunks in other ways than the store. */
+    /** Returns normalized chunk ids, since clients and the store represent them differently. */
     static List<Optional<FileId>> ids(Entry entry) {
         return entry.getChunksList().stream().map(ChunkIds::of).toList();
     }
 
-    /** Called if nothing was changed. */
+    /** Cleans up after a transaction that changed nothing. */
     void giveUp() {
         if (!copies.isEmpty()) moved.discard(copies);
     }
 
-    /** Called after the commit, without locks, because it copies data. */
+    /** Runs after the commit and without locks, because it copies data. */
     void settle() {
         shortened.forEach(moved::settle);
     }
 
-    /** See {@link Namespace#edit}. @return the entry as it is now */
+    /**
+     * Modifies an entry; see {@link Namespace#edit}.
+     *
+     * @return the resulting entry
+     */
     public Entry edit(EntryPath path, EntryEdit edit, WriteOptions options) throws NamespaceException, IOException {
         return writes.write(change, path, edit, options, false);
     }
 
     /**
-     * See {@link Namespace#delete}. A directory with very many entries is deleted in parts; the first part also commits
-     * the changes made before.
+     * Deletes an entry; see {@link Namespace#delete}. A very large directory is deleted in batches, and the first batch
+     * also commits any earlier changes.
      */
     public void delete(EntryPath path, DeleteOptions options) throws NamespaceException, IOException {
         if (!options.deletesData()) find(path).filter(file -> !EntryMode.isDirectory(file)).ifPresent(file -> released.put(path, file));

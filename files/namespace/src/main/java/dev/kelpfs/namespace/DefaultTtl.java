@@ -10,26 +10,26 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The TTL of files that come without one, by the path rules. Their data is stored before their entry is written, and an entry must not
- * outlive its data: so this class decides about both.
+ * Derives the TTL from the path rules for files that do not specify one. Data is stored before its entry is written,
+ * and an entry must not outlive its data, so this class determines both TTLs.
  *
- * <p>Source: docs/protocol/filer.md, Time to live.
+ * <p>Source: docs/protocol/filer.md, TTL.
  */
 record DefaultTtl(PathGuard guard, BucketPaths buckets) {
-    /** Between storing the data of an ordinary upload and writing its entry. */
+    /** Maximum expected delay between storing a regular upload's data and writing its entry. */
     private static final long MOST_DELAY_SECONDS = 60;
 
-    /** The TTL of data for a path whose entry is not written yet. */
+    /** Returns the TTL for data stored before the path's entry is written. */
     Ttl ofData(EntryPath path, Entries entries) throws IOException {
         Ttl ofNewFile = ofNewFile(path, entries);
         Optional<Entry> current = ofNewFile.isNone() ? Optional.empty() : entries.find(path);
         if (current.isEmpty()) return ofNewFile;
-        // Nobody knows yet whether the file gets more data, and keeps its TTL, or is replaced.
+        // It is not yet known whether the file will be extended, keeping its TTL, or replaced.
         Ttl before = Ttl.covering(Math.max(0, current.get().getAttributes().getTtlSec()));
         return before.isNone() || before.duration().compareTo(ofNewFile.duration()) > 0 ? before : ofNewFile;
     }
 
-    /** The TTL of a file that is written as a whole, if its writer names none. */
+    /** Returns the TTL for a whole-file write that does not specify one. */
     Ttl ofWholeFile(EntryPath path, Entries entries) throws IOException {
         Ttl ofNewFile = ofNewFile(path, entries);
         boolean lasts = !ofNewFile.isNone()
@@ -37,7 +37,11 @@ record DefaultTtl(PathGuard guard, BucketPaths buckets) {
         return lasts ? Ttl.NONE : ofNewFile;
     }
 
-    /** The TTL of an entry in seconds; 0 for none. @param sent as its writer wants it */
+    /**
+     * Returns an entry's TTL in seconds, or 0 for none.
+     *
+     * @param sent the entry as sent by the writer
+     */
     int ofEntry(EntryPath path, Entry sent, Optional<Entry> current, Entries entries) throws IOException {
         if (EntryMode.isDirectory(sent) || (sent.hasRemoteEntry() && sent.getChunksCount() == 0)) return 0;
         int asked = sent.getAttributes().getTtlSec();
@@ -49,7 +53,10 @@ record DefaultTtl(PathGuard guard, BucketPaths buckets) {
         return Math.clamp(ofNewFile.duration().toSeconds() - delaySeconds(sent, beginSeconds(sent, entries)), 1, Integer.MAX_VALUE);
     }
 
-    /** In buckets with versions, rules and locks say when one goes. Without its delete marker, a deleted object would come back. */
+    /**
+     * Returns the TTL for a new file. There is none in versioned buckets, where rules and locks control expiry and an
+     * expired delete marker would resurrect the object.
+     */
     Ttl ofNewFile(EntryPath path, Entries entries) throws IOException {
         Ttl ofRule = Ttl.parse(guard.rule(path).getTtl());
         Optional<String> bucket = ofRule.isNone() ? Optional.empty() : buckets.of(path);
@@ -58,14 +65,17 @@ record DefaultTtl(PathGuard guard, BucketPaths buckets) {
         return hasVersions ? Ttl.NONE : ofRule;
     }
 
-    /** From when on the TTL of an entry counts. A file that was copied with its times can be older than its data here. */
+    /**
+     * Returns the time from which an entry's TTL counts. A file copied with its timestamps can be older than its data
+     * here.
+     */
     private static long beginSeconds(Entry sent, Entries entries) {
         long created = sent.getAttributes().getCrtime();
         long begin = EntryRules.isGatewayObject(sent) ? Math.max(created, sent.getAttributes().getMtime()) : created;
         return begin == 0 ? entries.nowSeconds() : begin;
     }
 
-    /** How old the oldest data of an upload in parts is then, which can take hours; 0 for others. */
+    /** Returns the age at that time of a multipart upload's oldest data, which can be hours, or 0 for other uploads. */
     private static long delaySeconds(Entry sent, long beginSeconds) {
         long oldest = sent.getChunksList().stream().mapToLong(FileChunk::getModifiedTsNs).filter(nanos -> nanos > 0).min()
                 .orElse(Long.MAX_VALUE) / EpochNanos.PER_SECOND;

@@ -3,13 +3,13 @@ package dev.kelpfs.namespace;
 import dev.kelpfs.namespace.changelog.Origin;
 
 /**
- * How an entry is deleted.
+ * Options for deleting an entry.
  *
  * @param recursive whether directories are deleted with their contents; otherwise they must be empty
- * @param deletesData whether the data of files is deleted too; otherwise it stays at the volume servers
+ * @param deletesData whether file data is deleted too; otherwise it remains on the volume servers
  */
 public record DeleteOptions(Precondition precondition, boolean recursive, boolean deletesData, Origin origin) {
-    /** Deletes an entry or an empty directory, with its data. */
+    /** Deletes a file with its data, or an empty directory. */
     public static final DeleteOptions DEFAULT = new DeleteOptions(Precondition.NONE, false, true, Origin.HERE);
 
     public DeleteOptions onlyIf(Precondition holds) {

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Deletes entries, and directories with their contents. */
+/** Deletes entries and directory trees. */
 final class Deletes {
     private final EntryStore store;
     private final PathLocks locks;
@@ -27,7 +27,7 @@ final class Deletes {
         this.guard = guard;
     }
 
-    /** Deletes an entry, if there is one. */
+    /** Deletes an entry if it exists. */
     void delete(LockedTransaction change, EntryPath path, DeleteOptions options) throws NamespaceException, IOException {
         change.held.require(path);
         Optional<Entry> current = change.entries.find(path);
@@ -39,11 +39,12 @@ final class Deletes {
         change.held.requireLink(current.get());
         guard.requireRemovable(path, current.get(), change);
         boolean isDirectory = EntryMode.isDirectory(current.get());
-        // The data of a bucket is deleted with its collection, unless that may hold objects that another filer has got meanwhile.
+        // A bucket's data is deleted by dropping its collection, unless that may hold objects recently written through
+        // another filer.
         boolean dropsCollection = isDirectory && buckets.isBucket(path) && !change.isFollowed() && isOnlyOwner(path, current.get());
         if (isDirectory) {
             if (!options.recursive() && !change.entries.isEmpty(path)) throw new NamespaceException(Reason.NOT_EMPTY, path);
-            // Not in the middle, when a part of it is gone.
+            // Fail now rather than after part of the tree is gone.
             store.requireLists(path);
             guard.requireRemovableBelow(path, change);
             clear(change, path, options.deletesData() && !dropsCollection, options.origin().ofSideEffect());
@@ -52,26 +53,34 @@ final class Deletes {
         if (dropsCollection) change.steps().deleteCollection(path.name());
     }
 
-    /** @throws NamespaceException if something at or below the path must not be deleted */
+    /**
+     * Checks that a tree can be deleted.
+     *
+     * @throws NamespaceException if anything at or below the path is protected
+     */
     void requireDeletable(LockedTransaction change, EntryPath path) throws NamespaceException, IOException {
         Optional<Entry> current = change.entries.find(path);
         if (current.isPresent()) guard.requireRemovable(path, current.get(), change);
         guard.requireRemovableBelow(path, change);
     }
 
-    /** @throws NamespaceException if files of other filers may have data in a collection */
+    /**
+     * Checks that only this namespace uses a collection.
+     *
+     * @throws NamespaceException if it may hold data of other filers' files
+     */
     void requireOnlyOwner(String collection) throws NamespaceException, IOException {
         if (data.files(collection) == 0 || data.isOnlyOfThisFiler()) return;
         throw new NamespaceException(Reason.INVALID, "collection " + collection + " may contain data from filers with a different namespace, including stopped ones (see" + " cluster.ps); nothing was deleted. Use s3.bucket.delete in weed shell to delete only the bucket" + " and its own data");
     }
 
-    /** Whether nobody else has data in the collection of a bucket. */
+    /** Returns whether the bucket is the only user of its collection. */
     private boolean isOnlyOwner(EntryPath path, Entry bucket) {
         return !BucketPaths.sharesCollection(bucket) && !guard.hasCollection(path.name()) && !data.isUsual(path.name())
                 && data.isOnlyOfThisFiler();
     }
 
-    /** Files can be stored without an entry for their directory. */
+    /** Deletes the contents of a path that has no entry. Files can be stored without an entry for their directory. */
     private void deleteBelow(LockedTransaction change, EntryPath path, DeleteOptions options) throws NamespaceException, IOException {
         if (change.entries.isEmpty(path)) return;
         if (!options.recursive()) throw new NamespaceException(Reason.NOT_EMPTY, path);
@@ -79,7 +88,7 @@ final class Deletes {
         clear(change, path, options.deletesData(), options.origin().ofSideEffect());
     }
 
-    /** Deletes everything in a directory; very many entries in several commits. */
+    /** Deletes everything in a directory, using several commits if it is very large. */
     void clear(LockedTransaction change, EntryPath directory, boolean deletesData, Origin origin) throws NamespaceException, IOException {
         TreeWalk.below(directory, change.entries, new TreeVisitor() {
             @Override
@@ -110,7 +119,10 @@ final class Deletes {
         }
     }
 
-    /** Removes a name of a hard link. Reads the shared state under its lock, because it can be changed through other names. */
+    /**
+     * Removes one name of a hard link. Reads the shared state under the link's lock, because it can be modified through
+     * other names.
+     */
     private void removeLink(LockedTransaction change, EntryPath path, Entry entry, boolean deletesData, Origin origin)
             throws NamespaceException, IOException {
         locks.run(List.of(PathLocks.linkKey(entry.getHardLinkId())), link -> {
@@ -125,7 +137,7 @@ final class Deletes {
             change.steps().deleteQuietly(path);
             return;
         }
-        // Another filer may have a newer object there, which must not go.
+        // Another filer may have a newer object at this path, which must not be deleted.
         change.steps().keepVersion(path);
         change.steps().delete(path, entry, true, Origin.HERE);
     }

@@ -17,14 +17,18 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Reads entries. The names of a hard link share one state, which is stored under the id of the link and replaces the
- * state in the entries. Source: docs/protocol/filer.md, Hard links.
+ * Reads entries. All names of a hard link share one state, which is stored under the link id and overrides the state in
+ * the individual entries. Source: docs/protocol/filer.md, Hard links.
  */
 final class Entries {
     private final Supplier<EntryReader> reader;
     private final InstantSource clock;
 
-    /** @param reader called for every read, because a change that is committed in parts uses a new reader after each commit */
+    /**
+     * Creates an accessor.
+     *
+     * @param reader called for every read, because a change committed in batches uses a new reader after each commit
+     */
     Entries(Supplier<EntryReader> reader, InstantSource clock) {
         this.reader = reader;
         this.clock = clock;
@@ -42,22 +46,22 @@ final class Entries {
         return entry.getAttributes().getTtlSec() > 0 && Expiry.isExpired(entry, nowSeconds());
     }
 
-    /** Finds an entry, unless it has expired. */
+    /** Returns an entry unless it has expired. */
     Optional<Entry> find(EntryPath path) throws IOException {
         return stored(path).filter(entry -> !isExpired(entry));
     }
 
-    /** Finds an entry, expired or not. */
+    /** Returns an entry even if it has expired. */
     Optional<Entry> stored(EntryPath path) throws IOException {
         Optional<Entry> found = reader.get().find(path).map(entry -> ImpliedDirectory.at(path, entry));
         return found.isPresent() && !found.get().getHardLinkId().isEmpty() ? Optional.of(shared(found.get())) : found;
     }
 
     /**
-     * Reads the next entries of a directory, expired ones included; empty at its end.
+     * Reads the next page of a directory, including expired entries. Returns an empty list at the end.
      *
-     * @param most maximum number of entries
-     * @param mostBytes the page ends with the entry that exceeds this size
+     * @param limit the maximum number of entries
+     * @param maxBytes the page ends with the entry that exceeds this size
      */
     List<Entry> page(EntryPath directory, NameRange names, int most, int mostBytes) throws IOException {
         List<Entry> page = new ArrayList<>();
@@ -73,7 +77,7 @@ final class Entries {
         return page;
     }
 
-    /** Whether the directory is empty, apart from expired entries. */
+    /** Returns whether the directory is empty, ignoring expired entries. */
     boolean isEmpty(EntryPath directory) throws IOException {
         boolean[] found = new boolean[1];
         reader.get().list(directory, NameRange.ALL, entry -> {
@@ -87,7 +91,10 @@ final class Entries {
         return sharedState(entry).orElse(entry);
     }
 
-    /** What the names of the hard link share to which an entry belongs, or will belong, with its name; empty if there is none yet. */
+    /**
+     * Returns the shared state of the hard link that the entry belongs or will belong to, under the entry's name, or
+     * empty if there is none yet.
+     */
     Optional<Entry> sharedState(Entry entry) throws IOException {
         if (entry.getHardLinkId().isEmpty()) return Optional.empty();
         Optional<ByteString> state = reader.get().value(entry.getHardLinkId());

@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lists directories of any size in pages. The first ones are small, because often few entries are needed, unless the reader expects more.
+ * Lists directories of any size in pages. The first pages are small, because often only a few entries are needed,
+ * unless the reader expects more.
  */
 final class EntryPages {
     private static final int FIRST_PAGE_ENTRIES = 32;
@@ -17,7 +18,11 @@ final class EntryPages {
 
     private EntryPages() {}
 
-    /** @return expired entries that were skipped, up to a limit */
+    /**
+     * Visits the unexpired entries of a directory.
+     *
+     * @return the expired entries that were skipped, up to a limit
+     */
     static List<EntryPath> show(Entries entries, EntryPath directory, NameRange names, EntryVisitor visitor) throws IOException {
         List<EntryPath> over = new ArrayList<>();
         NameRange rest = names;

@@ -25,25 +25,25 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Normalizes the entries that clients send before they are stored. Pure. Source: docs/protocol/filer.md, Entries,
+ * Normalizes client-supplied entries before they are stored. Stateless. Source: docs/protocol/filer.md, Entries,
  * Directories and buckets.
  */
 final class EntryRules {
     private static final String GATEWAY_PREFIX = "Seaweed-X-Amz-";
     private static final int PERMISSIONS = 0777;
     private static final int APPENDED_FILE_MODE = 0644;
-    /** Difference of the inodes of two files that were created under the same path one second apart. */
+    /** Inode difference between two files created at the same path one second apart. */
     private static final long INODE_STEP = 37;
 
     private EntryRules() {}
 
     /**
-     * Returns the form in which an entry is stored: with the name from its path, and all derived fields.
+     * Returns the stored form of an entry, with the name from its path and all derived fields.
      *
-     * @param current the existing entry; its inode and creation time are kept. But a new file that expires gets a creation time of its own,
-     *     because its time to live counts from then: with the time of the old file it could expire at once
-     * @param ttlSeconds its TTL; 0 for none
-     * @throws NamespaceException if a file would become a directory or a directory a file
+     * @param current the existing entry, whose inode and creation time are kept. A new file with a TTL gets its own
+     *     creation time instead, since the TTL counts from then and the old time could make it expire immediately
+     * @param ttlSeconds the entry's TTL, or 0 for none
+     * @throws NamespaceException if a file would become a directory or vice versa
      */
     static Entry accept(EntryPath path, Entry sent, Optional<Entry> current, int ttlSeconds, long nowSeconds)
             throws NamespaceException {
@@ -73,7 +73,10 @@ final class EntryRules {
         return entry.build();
     }
 
-    /** Refuses new chunks with an invalid file id: the file could never be read. Chunks that are stored already may stay. */
+    /**
+     * Rejects new chunks with an invalid file id, which would make the file unreadable. Chunks that are already stored
+     * are allowed.
+     */
     private static void requireChunkIds(EntryPath path, Entry sent, Optional<Entry> current) throws NamespaceException {
         for (FileChunk chunk : sent.getChunksList()) {
             if (ChunkIds.of(chunk).isPresent() || current.filter(entry -> entry.getChunksList().contains(chunk)).isPresent()) continue;
@@ -81,14 +84,14 @@ final class EntryRules {
         }
     }
 
-    /** Whether a new state of a file has chunks of the old one. */
+    /** Returns whether a file's new state shares chunks with the old one. */
     static boolean sharesData(Entry current, EntryOrBuilder next) {
         if (current.getChunksCount() == 0) return false;
         Set<Object> known = current.getChunksList().stream().map(EntryRules::identity).collect(Collectors.toSet());
         return next.getChunksList().stream().map(EntryRules::identity).anyMatch(known::contains);
     }
 
-    /** Returns the file with these chunks appended, in the order of the list. */
+    /** Returns the file with the given chunks appended in list order. */
     static Entry appended(EntryPath path, Optional<Entry> current, List<FileChunk> chunks, long nowSeconds) throws NamespaceException {
         Entry file = current.orElseGet(() -> Entry.newBuilder()
                 .setAttributes(FuseAttributes.newBuilder().setFileMode(APPENDED_FILE_MODE).setCrtime(nowSeconds)).build());
@@ -109,12 +112,15 @@ final class EntryRules {
                 .setFileSize(end).setMtime(nowSeconds).setMtimeNs(0).setCtime(nowSeconds).setCtimeNs(0).clearMd5()).build();
     }
 
-    /** The size of a file: the end of its last chunk or of its content, not the size that the client sent. */
+    /**
+     * Returns the size of a file from the end of its last chunk or its inline content, rather than relying on the size
+     * sent by the client.
+     */
     static long size(Entry entry) {
         return Math.max(EntryContent.size(entry), entry.getContent().size());
     }
 
-    /** A parent directory for a new entry: it has the same owner and permissions, plus execute permission. */
+    /** Builds a parent directory for a new entry, with the same owner and permissions plus execute permission. */
     static Entry parentOf(Entry child, EntryPath path, long nowSeconds) {
         FuseAttributes like = child.getAttributes();
         return Entry.newBuilder().setName(path.name()).setIsDirectory(true)
@@ -127,7 +133,7 @@ final class EntryRules {
                 .build();
     }
 
-    /** Turns a file into a directory, because an entry is stored below it. It keeps its data. */
+    /** Converts a file into a directory because an entry is being stored below it. Its data is kept. */
     static Entry asDirectory(Entry file) {
         FuseAttributes attributes = file.getAttributes();
         return file.toBuilder().setIsDirectory(true)
@@ -136,7 +142,7 @@ final class EntryRules {
                 .build();
     }
 
-    /** The entry without chunks that are hidden by later ones. */
+    /** Returns the entry without the chunks that are shadowed by later ones. */
     static Entry withoutHidden(Entry entry) {
         if (entry.getChunksCount() < 2) return entry;
         Set<FileChunk> hidden = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -146,7 +152,7 @@ final class EntryRules {
                 .addAllChunks(entry.getChunksList().stream().filter(chunk -> !hidden.contains(chunk)).toList()).build();
     }
 
-    /** Filters out the chunks that an entry still has. */
+    /** Returns the chunks that the entry no longer references. */
     static List<FileChunk> dropped(List<FileChunk> chunks, Entry entry) {
         if (chunks.isEmpty()) return List.of();
         Set<Object> known = new HashSet<>();
@@ -155,15 +161,15 @@ final class EntryRules {
     }
 
     /**
-     * The chunks to compare with dropped ones before those are deleted. With manifests, the old entry may refer to a
-     * chunk directly and the new one through a manifest, or the other way round.
+     * Returns the chunks to check dropped chunks against before deleting them. With manifests, the old entry may
+     * reference a chunk directly and the new one through a manifest, or vice versa.
      */
     static List<FileChunk> keptBeside(List<FileChunk> dropped, Entry entry) {
         boolean all = dropped.stream().anyMatch(FileChunk::getIsChunkManifest);
         return entry.getChunksList().stream().filter(chunk -> all || chunk.getIsChunkManifest()).toList();
     }
 
-    /** Which data a reader of the file gets, and where. */
+    /** Returns the data that a reader of the file sees, with its offsets. */
     static List<List<Object>> visibleData(Entry entry) {
         return withoutHidden(entry).getChunksList().stream()
                 .map(chunk -> List.of(identity(chunk), chunk.getOffset(), chunk.getSize())).toList();

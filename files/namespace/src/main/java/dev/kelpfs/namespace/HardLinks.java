@@ -7,14 +7,14 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Updates the shared state of hard links when one of their names changes. Called with the lock of the link. */
+/** Updates the shared state of a hard link when one of its names changes. The caller must hold the link's lock. */
 final class HardLinks {
     private HardLinks() {}
 
     /**
-     * What an entry that is to be written shares with other names; empty if it has none.
+     * Returns the state that the entry being written shares with other names, or empty if it has no other names.
      *
-     * @param current the entry at its path
+     * @param current the existing entry at its path
      */
     static Optional<Entry> ofOtherNames(Entries entries, Optional<Entry> current, Entry next) throws IOException {
         boolean isOnlyName = current.filter(old -> old.getHardLinkId().equals(next.getHardLinkId()))
@@ -22,7 +22,10 @@ final class HardLinks {
         return isOnlyName ? Optional.empty() : entries.sharedState(next);
     }
 
-    /** Whether a new state differs in more than in further names. With too few, the data would go before the last name. */
+    /**
+     * Returns whether the new state differs by more than added names. With too low a link count, the data would be
+     * deleted before the last name.
+     */
     static boolean changes(Entry shared, Entry next) {
         return next.getHardLinkCounter() < shared.getHardLinkCounter() || !withoutNames(shared).equals(withoutNames(next));
     }
@@ -35,7 +38,7 @@ final class HardLinks {
     /**
      * Stores the new state for all names, and removes the entry from its previous link.
      *
-     * @return whether data that only the old entry had can be deleted
+     * @return whether data referenced only by the old entry can be deleted
      */
     static boolean replaced(StoreTransaction transaction, Optional<Entry> old, Entry entry, long nowSeconds, boolean isFollowed) {
         ByteString id = entry.getHardLinkId();
@@ -43,7 +46,7 @@ final class HardLinks {
         return old.isEmpty() || old.get().getHardLinkId().equals(id) || removed(transaction, old.get(), nowSeconds, isFollowed);
     }
 
-    /** Stores an entry with several names as the state of all. */
+    /** Stores a hard-linked entry as the shared state of all its names. */
     static void write(StoreTransaction transaction, Entry entry) {
         transaction.putValue(entry.getHardLinkId(), ByteString.copyFrom(EntryCodec.encode(entry)));
     }
@@ -51,9 +54,10 @@ final class HardLinks {
     /**
      * Removes one name.
      *
-     * @param entry with the state that the names share
-     * @param isFollowed whether another filer may give the file a name that is not counted here: its state and data stay then
-     * @return whether its data can be deleted: it was the last name, or the entry was not a link
+     * @param entry the entry with the link's shared state
+     * @param isFollowed whether another filer may add a name that is not counted here, in which case the state and data
+     *     are kept
+     * @return whether the data can be deleted, because this was the last name or the entry was not a link
      */
     static boolean removed(StoreTransaction transaction, Entry entry, long nowSeconds, boolean isFollowed) {
         ByteString id = entry.getHardLinkId();

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Finds the latest version of an object, which the S3 gateway keeps beside its path.
+ * Finds the latest version of an object, which the S3 gateway stores next to its path.
  *
  * <p>Source: docs/protocol/s3.md, Versions on the filer.
  */
@@ -17,7 +17,12 @@ record LatestVersion(Namespace names) {
     private static final String NULL_IS_LATEST = "Seaweed-X-Amz-Null-Version-Is-Latest";
     private static final String DELETE_MARKER = "Seaweed-X-Amz-Delete-Marker";
 
-    /** @param plain what is at the path itself: the version without an id, or nothing @return empty if the object is deleted */
+    /**
+     * Returns the latest version.
+     *
+     * @param plain the entry at the path itself: the version without an id, if any
+     * @return empty if the object is deleted
+     */
     Optional<Entry> of(EntryPath object, Optional<Entry> plain) throws IOException {
         Optional<EntryPath> directory = plain.filter(EntryMode::isDirectory).isPresent() ? Optional.empty()
                 : BucketPaths.versionsOf(object);

@@ -9,7 +9,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** A running change: its locks, its uncommitted steps, and a view of the entries that includes them. For one thread. */
+/**
+ * An in-progress change: its locks, its uncommitted steps, and a view of the entries that includes those steps. Not
+ * thread-safe.
+ */
 final class LockedTransaction {
     final PathLocks.Held held;
     final Entries entries;
@@ -18,12 +21,20 @@ final class LockedTransaction {
     private final boolean isOfGateway;
     private StoreTransaction transaction;
 
-    /** @param mostSteps number of steps above which large changes are committed in parts */
+    /**
+     * Starts a transaction.
+     *
+     * @param maxSteps the number of steps above which large changes are committed in batches
+     */
     LockedTransaction(PathLocks.Held held, ChangeLog log, InstantSource clock, int mostSteps) {
         this(held, log, clock, mostSteps, false);
     }
 
-    /** @param isOfGateway whether an S3 gateway makes it, which checks who may end a lock in the mode GOVERNANCE */
+    /**
+     * Starts a transaction.
+     *
+     * @param isFromGateway whether it comes from an S3 gateway, which authorizes bypassing GOVERNANCE mode locks itself
+     */
     LockedTransaction(PathLocks.Held held, ChangeLog log, InstantSource clock, int mostSteps, boolean isOfGateway) {
         this.isOfGateway = isOfGateway;
         this.held = held;
@@ -45,17 +56,21 @@ final class LockedTransaction {
         return log.droppedCollections();
     }
 
-    /** Whether other filers have these names, too, and may change them at the same time. */
+    /** Returns whether other filers replicate this namespace and may modify it concurrently. */
     boolean isFollowed() {
         return log.isShared();
     }
 
-    /** Commits the steps so far if there are very many. Only for changes that need not be atomic. */
+    /** Commits the pending steps if there are very many. Only for changes that need not be atomic. */
     void commitIfLarge() throws IOException {
         if (transaction.size() >= mostSteps) commit();
     }
 
-    /** @return the last event; empty if nothing changed, or the change has no events */
+    /**
+     * Commits the pending steps.
+     *
+     * @return the last event, or empty if nothing changed or the change has no events
+     */
     Optional<SubscribeMetadataResponse> commit() throws IOException {
         StoreTransaction done = transaction;
         transaction = log.begin();

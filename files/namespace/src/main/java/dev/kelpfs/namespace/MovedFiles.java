@@ -16,12 +16,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the rules of the new path to moved files. They become write-once if a rule says so. A time to live that came from a rule of the
- * old path is replaced by that of the new path, and the data is copied to volumes with the new time. If the new time is longer, the data is
- * copied before the move, else after it. So if a step fails, a file is kept too long, but never deleted too early. A time to live that was
- * given with an upload stays.
+ * Applies the destination's path rules to moved files. Files become write-once if a rule requires it. A TTL inherited
+ * from a rule on the old path is replaced by the new path's TTL, and the data is copied to volumes with that TTL. If
+ * the new TTL is longer, the data is copied before the move, otherwise after it, so a failure can keep a file too long
+ * but never deletes it early. A TTL specified with the upload is preserved.
  *
- * <p>Source: docs/protocol/filer.md, Time to live.
+ * <p>Source: docs/protocol/filer.md, TTL.
  */
 final class MovedFiles {
     private static final Logger LOG = LoggerFactory.getLogger(MovedFiles.class);
@@ -41,16 +41,17 @@ final class MovedFiles {
         this.data = data;
     }
 
-    /** Whether some rule makes a difference between the paths. */
+    /** Returns whether any rule treats the two paths differently. */
     boolean mayChange(EntryPath from, EntryPath to) {
         return rules.get().mayDiffer(from, to) || rules.get().mayProtectBelow(to);
     }
 
     /**
-     * Makes files write-once where rules of their new path want it. Before the move that has no effect yet, so they are protected from
-     * their first moment there; after it come those that were stored meanwhile.
+     * Makes files write-once where the rules of their new path require it. Marking them before the move has no effect
+     * until they arrive, so they are protected from the start; a second pass after the move covers files stored in the
+     * meantime.
      *
-     * @param isMoved whether the files are at their new path already
+     * @param isMoved whether the files are already at their new path
      */
     void protect(EntryPath from, EntryPath to, boolean isMoved) throws NamespaceException, IOException {
         if (!rules.get().mayProtectBelow(to)) return;
@@ -59,7 +60,7 @@ final class MovedFiles {
             EntryPath next = isMoved ? path : path.moved(from, to);
             boolean isNewlyProtected = rules.get().at(next).getWorm() && !rules.get().at(old).getWorm();
             if (!isNewlyProtected || (isMoved && file.getWormEnforcedAtTsNs() != 0)) return;
-            // Its other names would have it protected at once, and the move will be refused.
+            // This would protect it immediately through its other names, and the move will be rejected anyway.
             if (!isMoved && file.getHardLinkCounter() > 1) return;
             names.edit(path, current -> PathRules.protectedSince(
                             current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path)), entries.nowSeconds()),
@@ -68,12 +69,12 @@ final class MovedFiles {
     }
 
     /**
-     * A file that gets another path in a transaction, with the time to live of that path. If that is shorter, {@link #settle} has to
-     * follow.
+     * Returns a file that is moved within a transaction, with the TTL of its new path. If that TTL is shorter,
+     * {@link #settle} must be called afterwards.
      *
-     * @param from where it was
-     * @param sent its new entry, with the same data
-     * @return with copies of the data where that has to live longer; they are unneeded if the transaction fails
+     * @param from the old path
+     * @param sent the new entry, with the same data
+     * @return the entry, with copied data if it must live longer; the copies are garbage if the transaction fails
      */
     Entry adopted(EntryPath from, EntryPath to, Entry sent) throws IOException {
         Optional<Ttl> next = ofMoved(from, sent, to);
@@ -83,9 +84,9 @@ final class MovedFiles {
     }
 
     /**
-     * Copies the data of a file whose life a transaction has made shorter to volumes that free their space by themselves.
+     * Copies the data of a file whose TTL was shortened by a transaction to volumes that expire automatically.
      *
-     * @param adopted as the transaction has stored it; a file that was changed since stays as it is
+     * @param adopted the entry as stored by the transaction; a file modified since then is left alone
      */
     void settle(EntryPath path, Entry adopted) {
         try {
@@ -97,12 +98,15 @@ final class MovedFiles {
         }
     }
 
-    /** The time to live that was asked for with a file, in seconds; 0 if it has none, or that of the rules for its path. */
+    /**
+     * Returns the TTL in seconds that was explicitly requested for a file, or 0 if it has none or inherited it from the
+     * path rules.
+     */
     int ownSeconds(EntryPath path, Entry file) throws IOException {
         return ttl.ofNewFile(path, entries).isNone() ? Math.max(0, file.getAttributes().getTtlSec()) : 0;
     }
 
-    /** The time to live that a file gets by a move; empty if it keeps that which it has. */
+    /** Returns the TTL that a file gets when moved, or empty if it keeps its current one. */
     private Optional<Ttl> ofMoved(EntryPath from, Entry file, EntryPath to) throws IOException {
         int now = file.getAttributes().getTtlSec();
         Ttl ofOldPath = ttl.ofNewFile(from, entries);
@@ -118,12 +122,12 @@ final class MovedFiles {
         return now > 0 && (next.isNone() || next.duration().toSeconds() > now);
     }
 
-    /** Deletes copies of data that no entry has got. */
+    /** Deletes data copies that no entry references. */
     void discard(List<FileChunk> copies) {
         data.discard(copies);
     }
 
-    /** Called before the files below a path are moved. */
+    /** Extends TTLs as needed. Called before the files below a path are moved. */
     void lengthen(EntryPath from, EntryPath to) throws NamespaceException, IOException {
         protect(from, to, false);
         visit(from, (path, file) -> {
@@ -132,7 +136,7 @@ final class MovedFiles {
         });
     }
 
-    /** Called after the move, at the new path. */
+    /** Shortens TTLs as needed. Called after the move, on the new path. */
     void shorten(EntryPath from, EntryPath to) {
         try {
             protect(from, to, true);
@@ -146,7 +150,7 @@ final class MovedFiles {
         }
     }
 
-    /** Does something with a file. */
+    /** An action applied to each file. */
     @FunctionalInterface
     private interface Work {
         void run(EntryPath path, Entry file) throws NamespaceException, IOException;
@@ -171,7 +175,11 @@ final class MovedFiles {
         });
     }
 
-    /** @param place whose rules say where the data goes */
+    /**
+     * Changes a file's TTL.
+     *
+     * @param place the path whose rules determine where the data is stored
+     */
     private void change(EntryPath path, EntryPath place, Ttl next) throws NamespaceException, IOException {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Optional<Entry> file = names.find(path);
@@ -199,7 +207,7 @@ final class MovedFiles {
             isSame[0] = false;
             throw refused;
         } finally {
-            // After another failure the entry may have them.
+            // After any other failure, the entry may reference the copies.
             if (isKnown && !isSame[0]) data.discard(copies);
         }
     }
@@ -207,7 +215,7 @@ final class MovedFiles {
     private static Entry with(Entry file, List<FileChunk> chunks, Ttl next, long nowSeconds) {
         Entry.Builder changed = file.toBuilder().clearChunks().addAllChunks(chunks);
         int seconds = next.isNone() ? 0 : Math.toIntExact(next.duration().toSeconds());
-        // The time to live of an object counts from its last change, which clients see.
+        // An object's TTL counts from its modification time, which is visible to clients.
         long age = Expiry.isGatewayObject(file) || EntryRules.isGatewayObject(file) ? nowSeconds - file.getAttributes().getMtime() : 0;
         changed.getAttributesBuilder().setTtlSec(seconds == 0 ? 0 : Math.toIntExact(seconds + Math.max(0, age)));
         if (seconds > 0) changed.getAttributesBuilder().setCrtime(nowSeconds);

@@ -27,16 +27,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 
 /**
- * The files and directories of a filer. Changes and their events are atomic, also if the process crashes; only the
- * deletion of a directory with very many entries can be incomplete. Safe for all threads; calls block for a limited
- * time.
+ * The files and directories of a filer. Changes and their events are atomic, even across a process crash; only deleting
+ * a very large directory can be left incomplete. Thread-safe; calls block for a bounded time.
  *
- * <p>All methods throw {@link IOException} if the store failed; it is unknown then whether a change was made. Requests
- * that are impossible or not allowed fail with a {@link NamespaceException} and change nothing.
+ * <p>All methods throw {@link IOException} if the store fails, in which case the outcome of a change is unknown.
+ * Invalid or disallowed requests fail with a {@link NamespaceException} and change nothing.
  */
 public final class Namespace implements AutoCloseable {
     private static final int ROOT_MODE = EntryMode.DIRECTORY | 0755;
-    /** Steps in one transaction of a change that need not be atomic, because others wait while it is written. */
+    /**
+     * Steps per transaction for changes that need not be atomic. Limited because other changes wait while it is
+     * written.
+     */
     private static final int DEFAULT_STEPS = 1000;
     private static final int MAX_STEPS_IN_CHANGE = 20_000;
 
@@ -78,7 +80,7 @@ public final class Namespace implements AutoCloseable {
     }
 
     /**
-     * Opens the namespace of a store, and completes interrupted renames. The store stays open after {@link #close}.
+     * Opens the namespace of a store and completes any interrupted renames. {@link #close} does not close the store.
      *
      * @param rules called for every change, because the rules can change
      */
@@ -87,14 +89,23 @@ public final class Namespace implements AutoCloseable {
         return open(store, log, clock, buckets, rules, StoredData.NONE, RenameEventPublisher.threads());
     }
 
-    /** The same. @param data of the files */
+    /**
+     * Opens the namespace with access to file data.
+     *
+     * @param data the files' stored data
+     */
     public static Namespace open(
             EntryStore store, ChangeLog log, InstantSource clock, BucketPaths buckets, Supplier<PathRules> rules, StoredData data)
             throws IOException {
         return open(store, log, clock, buckets, rules, data, RenameEventPublisher.threads());
     }
 
-    /** The same. @param threads for the contents of renamed directories, whose events follow the rename; closed with the namespace */
+    /**
+     * Opens the namespace with a custom executor.
+     *
+     * @param threads publishes the events for the contents of renamed directories, which follow the rename; closed with
+     *     the namespace
+     */
     public static Namespace open(
             EntryStore store, ChangeLog log, InstantSource clock, BucketPaths buckets, Supplier<PathRules> rules, ExecutorService threads)
             throws IOException {
@@ -113,7 +124,7 @@ public final class Namespace implements AutoCloseable {
         }
     }
 
-    /** Finds an entry. The root always exists. */
+    /** Looks up an entry. The root always exists. */
     public Optional<Entry> find(EntryPath path) throws IOException {
         if (path.isRoot()) return Optional.of(root);
         Optional<Entry> stored = entries.stored(path);
@@ -122,19 +133,22 @@ public final class Namespace implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Finds an entry without waiting for anything; for event loops. Empty if it is not known now: {@link #find} tells. */
+    /**
+     * Looks up an entry without blocking, for use on event loops. Returns empty if it is not immediately available;
+     * call {@link #find} for a definitive result.
+     */
     public Optional<Entry> findNow(EntryPath path) throws IOException {
         return path.isRoot() ? Optional.empty()
                 : store.findNow(path).filter(entry -> entry.getHardLinkId().isEmpty() && !entries.isExpired(entry));
     }
 
-    /** Finds what readers of a path get: as {@link #find}, but of an object with versions the latest one. */
+    /** Like {@link #find}, but returns the latest version of a versioned object, as readers see it. */
     public Optional<Entry> findForReaders(EntryPath path) throws IOException {
         Optional<Entry> found = find(path);
         return hasVersions(path) ? new LatestVersion(this).of(path, found) : found;
     }
 
-    /** The same without waiting for anything, as {@link #findNow}. */
+    /** Like {@link #findForReaders}, but non-blocking like {@link #findNow}. */
     public Optional<Entry> findForReadersNow(EntryPath path) throws IOException {
         Optional<String> bucket = buckets.of(path);
         boolean isPlain = bucket.isEmpty()
@@ -148,9 +162,9 @@ public final class Namespace implements AutoCloseable {
     }
 
     /**
-     * Checks the name of the bucket that a file would create, for callers that store the data first.
+     * Validates the name of the bucket that a file would implicitly create, for callers that store the data first.
      *
-     * @throws NamespaceException if no such bucket exists and none can have this name
+     * @throws NamespaceException if the bucket does not exist and its name is invalid
      */
     public void requireBucketName(EntryPath path) throws NamespaceException, IOException {
         Optional<String> name = buckets.of(path);
@@ -160,10 +174,10 @@ public final class Namespace implements AutoCloseable {
     }
 
     /**
-     * Checks that a path is not that of an object with versions. Only the S3 gateway keeps those: it would not find what is written past
-     * it, and go on with the latest version.
+     * Checks that a path is not a versioned object. Only the S3 gateway manages versions; it would not see a write that
+     * bypasses it and would keep serving the latest version.
      *
-     * @throws NamespaceException if it is
+     * @throws NamespaceException if the path is a versioned object
      */
     public void requireNoVersions(EntryPath path) throws NamespaceException, IOException {
         if (!hasVersions(path)) return;
@@ -173,24 +187,26 @@ public final class Namespace implements AutoCloseable {
                 path + " is a versioned object; nothing was changed; modify it through the S3 gateway");
     }
 
-    /** The bucket whose collection has the data at a path: the one that contains the path, or the path itself if it is a bucket. */
+    /**
+     * Returns the bucket whose collection holds the data at a path: the containing bucket, or the path itself if it is
+     * a bucket.
+     */
     public Optional<String> bucketOf(EntryPath path) throws IOException {
         boolean isBucket = buckets.isBucket(path) && find(path).filter(EntryMode::isDirectory).isPresent();
         return isBucket ? Optional.of(path.name()) : buckets.of(path);
     }
 
     /**
-     * Lists a directory, ordered by the bytes of the names, until the visitor returns false. A file or a missing
-     * directory has no entries. Entries that are created or deleted meanwhile may be missing; all others are visited
-     * exactly once.
+     * Lists a directory in byte order of the names, until the visitor returns false. A file or missing directory has no
+     * entries. Concurrently created or deleted entries may be missed; all others are visited exactly once.
      */
     public void list(EntryPath directory, NameRange names, EntryVisitor visitor) throws IOException {
         expire(EntryPages.show(entries, directory, names, visitor));
     }
 
     /**
-     * Visits everything below a directory, depth first: names ordered by their bytes, a directory before and after its
-     * contents.
+     * Visits everything below a directory, depth first in byte order of the names. Each directory is visited before and
+     * after its contents.
      */
     public void walk(EntryPath directory, TreeVisitor visitor) throws NamespaceException, IOException {
         TreeWalk.below(directory, entries, new TreeVisitor() {
@@ -207,22 +223,22 @@ public final class Namespace implements AutoCloseable {
     }
 
     /**
-     * Creates or replaces an entry; creation time and inode of an existing one are kept. Data that only the old one had
-     * is deleted later. A file cannot replace a directory, nor a directory a file.
+     * Creates or replaces an entry, keeping an existing entry's creation time and inode. Data referenced only by the
+     * old entry is deleted later. A file cannot replace a directory or vice versa.
      */
     public Written create(EntryPath path, Entry entry, WriteOptions options) throws NamespaceException, IOException {
         return write(path, current -> entry, options, true);
     }
 
-    /** Atomically changes or creates an entry, depending on its current state. If the edit changes nothing, there is no event. */
+    /** Atomically modifies or creates an entry based on its current state. A no-op edit emits no event. */
     public Written edit(EntryPath path, EntryEdit edit, WriteOptions options) throws NamespaceException, IOException {
         return write(path, edit, options, false);
     }
 
     /**
-     * Appends chunks to a file, whatever their offsets; creates a missing file.
+     * Appends chunks to a file regardless of their offsets, creating the file if necessary.
      *
-     * @throws NamespaceException also if the content of the file is in its entry; it must be written again then
+     * @throws NamespaceException also if the file has inline content, in which case it must be rewritten
      */
     public Written append(EntryPath path, List<FileChunk> chunks, WriteOptions options) throws NamespaceException, IOException {
         return edit(path, current -> EntryRules.appended(path, current, chunks, entries.nowSeconds()), options);
@@ -238,20 +254,21 @@ public final class Namespace implements AutoCloseable {
         });
     }
 
-    /** The TTL of data that is stored for a path before its entry, if that will come without a TTL. */
+    /** Returns the TTL for data stored ahead of an entry that will not specify a TTL. */
     public Ttl dataTtl(EntryPath path) throws IOException {
         return ttl.ofData(path, entries);
     }
 
-    /** The TTL of a file that is written as a whole, if its writer names none: for the data and the entry. */
+    /** Returns the TTL for both the data and the entry of a whole-file write that does not specify one. */
     public Ttl usualTtl(EntryPath path) throws IOException {
         return ttl.ofWholeFile(path, entries);
     }
 
     /**
-     * For callers that delete the data of a bucket first.
+     * Checks that a bucket can be deleted, for callers that delete its data first.
      *
-     * @throws NamespaceException if something in it must not be deleted, or if files of other filers may have data in its collection
+     * @throws NamespaceException if anything in it is protected, or if its collection may hold data of other filers'
+     *     files
      */
     public void requireDeletable(String bucket) throws NamespaceException, IOException {
         deletes.requireOnlyOwner(bucket);
@@ -262,7 +279,11 @@ public final class Namespace implements AutoCloseable {
         });
     }
 
-    /** @return the event; empty if the entry did not exist */
+    /**
+     * Deletes an entry.
+     *
+     * @return the event, or empty if the entry did not exist
+     */
     public Optional<SubscribeMetadataResponse> delete(EntryPath path, DeleteOptions options) throws NamespaceException, IOException {
         if (path.isRoot()) return Optional.empty();
         return locks.run(List.of(PathLocks.key(path)), held -> {
@@ -273,16 +294,20 @@ public final class Namespace implements AutoCloseable {
     }
 
     /**
-     * Renames an entry; replaces an existing file or empty directory. A directory is moved with its contents,
-     * atomically. The events for the contents follow, and both paths cannot be written until they are complete.
+     * Renames an entry, replacing an existing file or empty directory. A directory is moved atomically with its
+     * contents. The events for the contents are emitted afterwards, and writes to both paths are blocked until that
+     * completes.
      *
-     * @return the event of the entry itself; empty if both paths are equal
+     * @return the event for the entry itself, or empty if the paths are equal
      */
     public Optional<SubscribeMetadataResponse> rename(EntryPath from, EntryPath to, Origin origin) throws NamespaceException, IOException {
         return rename(from, to, RenameOptions.DEFAULT.from(origin));
     }
 
-    /** The same under conditions. Files get the time to live of their new path, for which their data may have to be copied. */
+    /**
+     * Renames an entry with the given options. Files get the TTL of their new path, which may require copying their
+     * data.
+     */
     public Optional<SubscribeMetadataResponse> rename(EntryPath from, EntryPath to, RenameOptions options)
             throws NamespaceException, IOException {
         boolean isRefused = !options.replaces() && find(to).isPresent();
@@ -293,7 +318,7 @@ public final class Namespace implements AutoCloseable {
         return event;
     }
 
-    /** The time to live in seconds that a copy of a file takes along: 0 if it was that of the rules for its path. */
+    /** Returns the TTL in seconds that a copy of a file inherits, or 0 if the file's TTL came from its path rules. */
     public int ownTtlSeconds(EntryPath path, Entry file) throws IOException {
         return moved.ownSeconds(path, file);
     }
@@ -314,22 +339,24 @@ public final class Namespace implements AutoCloseable {
         });
     }
 
-    /** Several changes in one transaction. May run more than once, so it must not have other side effects. */
+    /** The body of a transaction. May run more than once, so it must have no other side effects. */
     @FunctionalInterface
     public interface Transactional<T> {
         T run(Changes changes) throws NamespaceException, IOException;
     }
 
     /**
-     * Makes several changes atomically: all, or none if one is refused.
+     * Applies several changes atomically; if one is rejected, none is applied.
      *
-     * @param paths paths to lock, as far as they are known in advance
+     * @param paths the paths to lock, to the extent known in advance
      */
     public <T> T change(Collection<EntryPath> paths, Transactional<T> together) throws NamespaceException, IOException {
         return change(paths, false, together);
     }
 
-    /** The same for S3 gateways, which check who may end a lock of an object in the mode GOVERNANCE. */
+    /**
+     * Like {@link #change}, but for S3 gateways, which authorize bypassing a GOVERNANCE mode object lock themselves.
+     */
     public <T> T changeObjects(Collection<EntryPath> paths, Transactional<T> together) throws NamespaceException, IOException {
         return change(paths, true, together);
     }
@@ -355,7 +382,7 @@ public final class Namespace implements AutoCloseable {
         return made;
     }
 
-    /** Brings a path to its state at another filer, if that is newer than the one here. */
+    /** Applies a path's state from another filer if it is newer than the local one. */
     public PathState.Outcome apply(PathState state) throws NamespaceException, IOException {
         return locks.run(List.of(PathLocks.key(state.path())), held -> {
             LockedTransaction change = new LockedTransaction(held, log, clock, MAX_STEPS_IN_CHANGE);
@@ -366,9 +393,9 @@ public final class Namespace implements AutoCloseable {
     }
 
     /**
-     * Sends a directory to the other filers again: one of them deleted it while it got contents here.
+     * Replicates a directory to the other filers again, after one of them deleted it while it gained contents here.
      *
-     * @param deletion over which the directory has to win
+     * @param deletion the version that the directory must supersede
      */
     public void restore(EntryPath directory, EntryVersion deletion) throws NamespaceException, IOException {
         locks.run(List.of(PathLocks.key(directory)), held -> {
@@ -380,7 +407,7 @@ public final class Namespace implements AutoCloseable {
         });
     }
 
-    /** Removes expired entries, unless they are locked. Reads ignore expired entries in any case. */
+    /** Removes expired entries unless they are locked. Reads ignore expired entries regardless. */
     private void expire(List<EntryPath> paths) throws IOException {
         if (paths.isEmpty()) return;
         Set<String> keys = new TreeSet<>();
@@ -401,7 +428,7 @@ public final class Namespace implements AutoCloseable {
         }
     }
 
-    /** Stops the background work, which continues after the next {@link #open}. Must be the last call. */
+    /** Stops background work, which resumes after the next {@link #open}. Must be the last call. */
     @Override
     public void close() {
         announcer.close();

@@ -4,13 +4,13 @@ import dev.kelpfs.core.Refusal;
 import dev.kelpfs.entry.EntryPath;
 
 /**
- * A refused request; nothing was changed. Clients of SeaweedFS parse these messages, so their wording is part of
- * the protocol. Source: docs/protocol/filer.md, gRPC errors.
+ * Thrown when a request is rejected; nothing was changed. SeaweedFS clients parse these messages, so their wording is
+ * part of the protocol. Source: docs/protocol/filer.md, gRPC errors.
  */
 public final class NamespaceException extends Exception implements Refusal {
     private static final long serialVersionUID = 1;
 
-    /** Why a request was refused. */
+    /** Why a request was rejected. */
     public enum Reason {
         NOT_FOUND("filer: no entry is found in filer store"),
         ALREADY_EXISTS("entry already exists"),
@@ -20,13 +20,13 @@ public final class NamespaceException extends Exception implements Refusal {
         IS_FILE("existing entry is a file, is not directory"),
         NOT_EMPTY("fail to delete non-empty folder, is not empty"),
         PRECONDITION_FAILED("precondition failed"),
-        /** Too long for a rule of the path; general limits are checked earlier. */
+        /** The name exceeds a path rule's limit. The general limits are checked earlier. */
         NAME_TOO_LONG("entry name too long"),
         /** A path rule makes the path read-only. */
         READ_ONLY("read only"),
-        /** The file must not be changed before its retention has ended. */
+        /** The file cannot be modified until its retention period ends. */
         WRITE_ONCE("operation not permitted"),
-        /** The request is invalid or would lose data, whatever the state of the entries. */
+        /** The request is invalid or would lose data, regardless of the state of the entries. */
         INVALID("not possible"),
         /** The path is locked by another change; retry later. */
         BUSY("busy");
@@ -46,7 +46,7 @@ public final class NamespaceException extends Exception implements Refusal {
     }
 
     private NamespaceException(Reason reason, String detail, boolean isObjectLock) {
-        // No stack trace, because refusals are ordinary results.
+        // No stack trace, because rejections are normal results.
         super(reason.text + ": " + detail, null, false, false);
         this.reason = reason;
         this.isObjectLock = isObjectLock;
@@ -56,12 +56,12 @@ public final class NamespaceException extends Exception implements Refusal {
         this(reason, path.toString());
     }
 
-    /** For an object that the S3 gateway has locked, or a directory that holds it. */
+    /** Creates the exception for an object locked by the S3 gateway, or a directory containing one. */
     static NamespaceException locked(EntryPath object) {
         return new NamespaceException(Reason.WRITE_ONCE, object + " is locked by a retention period or legal hold; see GetObjectRetention and GetObjectLegalHold on" + " the S3 gateway. Nothing was changed", true);
     }
 
-    /** Whether a lock of the S3 gateway is the reason, and not a path rule. */
+    /** Returns whether the cause is an S3 Object Lock rather than a path rule. */
     public boolean isObjectLock() {
         return isObjectLock;
     }

@@ -5,14 +5,18 @@ import dev.kelpfs.entry.LockAttributes;
 import dev.kelpfs.wire.filer.Entry;
 
 /**
- * Protection that the S3 gateway gives an object: the object must stay until a time, or as long as a legal hold is on. Pure.
+ * Evaluates S3 Object Lock, which protects an object until its retention date or while a legal hold is on. Stateless.
  *
- * <p>Source: docs/protocol/s3.md, Object lock.
+ * <p>Source: docs/protocol/s3.md, Object Lock.
  */
 final class ObjectLockRules {
     private ObjectLockRules() {}
 
-    /** @param bypassesGovernance true for the S3 gateway, which checks by itself who may end a lock in the mode GOVERNANCE */
+    /**
+     * Returns whether the object is protected.
+     *
+     * @param bypassesGovernance true for the S3 gateway, which authorizes bypassing GOVERNANCE mode itself
+     */
     static boolean protects(Entry object, long nowSeconds, boolean bypassesGovernance) {
         if (text(object, LockAttributes.HOLD).equals("ON")) return true;
         String mode = text(object, LockAttributes.MODE);

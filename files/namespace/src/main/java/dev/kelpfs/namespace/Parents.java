@@ -4,12 +4,12 @@ package dev.kelpfs.namespace;
 public enum Parents {
     /** Created if missing. If a parent is a file, it becomes a directory and keeps its data. */
     MADE,
-    /** Created if missing. If a parent is a file, the change is refused. */
+    /** Created if missing. If a parent is a file, the change is rejected. */
     MADE_UNLESS_FILE,
     /** The parent directory must exist. */
     REQUIRED,
-    /** Made as {@linkplain dev.kelpfs.entry.ImpliedDirectory implied directories} if missing. */
+    /** Created as {@linkplain dev.kelpfs.entry.ImpliedDirectory implied directories} if missing. */
     IMPLIED,
-    /** Not checked, because the entry exists already. */
+    /** Not checked, because the entry already exists. */
     IGNORED
 }

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /** Checks changes against the path rules. Source: docs/protocol/filer.md, Path rules. */
 final class PathGuard {
-    /** Between the clocks of writers and of the filer. */
+    /** Tolerated clock skew between writers and the filer. */
     private static final long MAX_SKEW_SECONDS = 60;
     private static final int WRITABLE = 0222;
 
@@ -32,9 +32,9 @@ final class PathGuard {
     }
 
     /**
-     * Returns a complete file as it is stored. If a rule makes files write-once, the file gets the time of its last change, from which the
-     * grace period and the retention count. A file that comes with another time of its own is protected from now on. A file with unchanged
-     * content keeps its state.
+     * Returns a complete file as it should be stored. Under a write-once rule, the file is stamped with its
+     * modification time, from which the grace period and retention count. A file that carries a non-recent modification
+     * time is protected starting now. A file with unchanged content keeps its state.
      */
     Entry protect(PathConf rule, Optional<Entry> current, Entry file, long nowSeconds) {
         if (!rule.getWorm() || EntryMode.isDirectory(file)) return file;
@@ -48,8 +48,8 @@ final class PathGuard {
     }
 
     /**
-     * Protects a file under a write-once rule as soon as its permissions let nobody write to it. Programs protect files in this way
-     * ({@code chmod a-w}) on other write-once storage, too.
+     * Protects a file under a write-once rule as soon as all its write permissions are removed. Applications use this
+     * convention ({@code chmod a-w}) on other write-once storage too.
      */
     static Entry protectReadOnly(PathConf rule, Optional<Entry> current, Entry next, long nowSeconds) {
         boolean wasWritable = current.isPresent() && (current.get().getAttributes().getFileMode() & WRITABLE) != 0;
@@ -59,25 +59,30 @@ final class PathGuard {
     }
 
     /**
-     * Where no rule makes files write-once, a name neither protects the file that it shares with others, nor ends that.
+     * Ensures that a hard link name outside any write-once rule neither sets nor clears the protection of the shared
+     * file.
      *
-     * @param shared with the other names; empty if this is the first or only one
+     * @param shared the state shared with the other names; empty if this is the first or only name
      */
     static Entry keepProtection(PathConf rule, Optional<Entry> shared, Entry next) {
         if (rule.getWorm() || next.getHardLinkCounter() <= 1) return next;
         return next.toBuilder().setWormEnforcedAtTsNs(shared.map(Entry::getWormEnforcedAtTsNs).orElse(0L)).build();
     }
 
-    /** Whether a rule stores data in this collection. */
+    /** Returns whether any rule stores data in this collection. */
     boolean hasCollection(String name) {
         return rules.get().hasCollection(name);
     }
 
-    /** @throws NamespaceException if this entry must not be written now */
+    /**
+     * Checks a write.
+     *
+     * @throws NamespaceException if the entry must not be written now
+     */
     void requireWritable(EntryPath path, PathConf rule, Optional<Entry> current, Entry next, long nowSeconds) throws NamespaceException {
         if (current.isPresent()) {
             requireChangeable(path, current.get(), nowSeconds);
-            // The metadata of a locked object may change; the S3 gateway has its own rules for it.
+            // A locked object's metadata may change; the S3 gateway enforces its own rules for that.
             boolean isLocked = ObjectLockRules.protects(current.get(), nowSeconds, true);
             if (isLocked && hasOtherData(current.get(), next)) throw NamespaceException.locked(path);
         }
@@ -86,7 +91,7 @@ final class PathGuard {
         if (longest > 0 && next.getNameBytes().size() > longest) {
             throw new NamespaceException(Reason.NAME_TOO_LONG, path.name() + "; the limit for this path is " + longest + " bytes");
         }
-        // Who replaces a file may empty it first, and would be refused only then.
+        // A client replacing a file may truncate it first, and would otherwise be rejected only after that.
         boolean isChanged = current.isPresent() && !next.hasRemoteEntry() && hasOtherData(current.get(), next);
         if (rule.getReadOnly() && (isChanged || addsData(current, next))) {
             throw new NamespaceException(Reason.READ_ONLY, rules.get().whatIsReadOnly(rule));
@@ -94,9 +99,9 @@ final class PathGuard {
     }
 
     /**
-     * A file that is write-once under one of its names must not be changed by another one.
+     * Checks that a file that is write-once under one name is not modified through another.
      *
-     * @param shared what the entry has in common with other names; empty if there are none
+     * @param shared the state shared with other names; empty if there are none
      */
     void requireShared(EntryPath path, Optional<Entry> shared, Entry next, long nowSeconds) throws NamespaceException {
         if (shared.isEmpty() || !HardLinks.changes(shared.get(), next)) return;
@@ -108,7 +113,11 @@ final class PathGuard {
         if (isLocked && hasOtherData(shared.get(), next)) throw NamespaceException.locked(path);
     }
 
-    /** @throws NamespaceException if a directory has files that must not come to where they would be after its move */
+    /**
+     * Checks a directory move.
+     *
+     * @throws NamespaceException if the directory contains files that are not allowed at their destination
+     */
     void requireMovableBelow(EntryPath from, EntryPath to, Entries entries) throws NamespaceException, IOException {
         if (!rules.get().mayRefuseBelow(to)) return;
         TreeWalk.below(from, entries, new TreeVisitor() {
@@ -126,7 +135,9 @@ final class PathGuard {
         });
     }
 
-    /** What a rule protects must not get a name elsewhere, by which it could be changed all the same. */
+    /**
+     * Checks that a protected file is not hard-linked elsewhere, which would let it be modified through the other name.
+     */
     private static void requireOneName(EntryPath path, PathConf rule, Optional<Entry> current, Entry next) throws NamespaceException {
         if (!rule.getReadOnly() && !rule.getWorm()) return;
         int known = current.filter(old -> old.getHardLinkId().equals(next.getHardLinkId())).map(Entry::getHardLinkCounter).orElse(1);
@@ -135,21 +146,33 @@ final class PathGuard {
                 path + " cannot be hard-linked, because it could then be modified through its other names");
     }
 
-    /** @throws NamespaceException if the entry must not be deleted or get another name */
+    /**
+     * Checks a removal.
+     *
+     * @throws NamespaceException if the entry must not be deleted or renamed
+     */
     void requireRemovable(EntryPath path, Entry entry, LockedTransaction change) throws NamespaceException {
         long now = change.entries.nowSeconds();
         requireChangeable(path, entry, now);
         if (!buckets.isInUpload(path) && ObjectLockRules.protects(entry, now, change.isOfGateway())) throw NamespaceException.locked(path);
     }
 
-    /** @throws NamespaceException if the entry must not be changed */
+    /**
+     * Checks a modification.
+     *
+     * @throws NamespaceException if the entry must not be modified
+     */
     private void requireChangeable(EntryPath path, Entry entry, long nowSeconds) throws NamespaceException {
         if (rules.get().isWriteOnce(path, entry, nowSeconds)) {
             throw new NamespaceException(Reason.WRITE_ONCE, path + " is write-once and still under retention");
         }
     }
 
-    /** @throws NamespaceException if an entry below the directory must not be deleted or get another path */
+    /**
+     * Checks the removal of a tree.
+     *
+     * @throws NamespaceException if an entry below the directory must not be deleted or moved
+     */
     void requireRemovableBelow(EntryPath directory, LockedTransaction change) throws NamespaceException, IOException {
         if (!mayProtectBelow(directory, change.entries)) return;
         TreeWalk.below(directory, change.entries, new TreeVisitor() {
@@ -171,7 +194,7 @@ final class PathGuard {
         return bucket.isPresent() && entries.find(buckets.directory().child(bucket.get())).filter(BucketPaths::hasLocks).isPresent();
     }
 
-    /** Data that is appended, or written over a part, changes a file, too, not only new content for the whole file. */
+    /** Returns whether the data differs. Appends and partial overwrites count, not just replacing the whole content. */
     private static boolean hasOtherData(Entry current, Entry next) {
         return !current.getContent().equals(next.getContent())
                 || !EntryRules.visibleData(current).equals(EntryRules.visibleData(next));

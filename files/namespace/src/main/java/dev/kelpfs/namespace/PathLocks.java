@@ -23,11 +23,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.StampedLock;
 
 /**
- * Hierarchical locks on paths. A lock on a path is exclusive for it and everything below. Its parent directories are
- * locked too, in shared mode, so that they cannot be moved. Changes of unrelated paths do not wait for each other.
+ * Hierarchical path locks. Locking a path gives exclusive access to it and everything below it. Its ancestors are
+ * locked in shared mode so that they cannot be moved. Changes to unrelated paths do not block each other.
  *
- * <p>The locks of a step are taken in the order of their keys, which prevents deadlocks. A lock may be released by
- * another thread.
+ * <p>A step acquires its locks in key order, which prevents deadlocks. A lock may be released by a different thread.
  */
 final class PathLocks {
     private static final Duration MAX_WAIT = Duration.ofSeconds(30);
@@ -36,28 +35,33 @@ final class PathLocks {
     private final Duration patience;
 
     private final ConcurrentMap<String, Node> nodes = new ConcurrentHashMap<>();
-    /** By key, the end of the step that was the first to miss this lock. */
+    /** For each key, a latch that opens when the first step that needed this additional lock finishes. */
     private final ConcurrentMap<String, CountDownLatch> firsts = new ConcurrentHashMap<>();
 
     PathLocks() {
         this(SHORT_WAIT);
     }
 
-    /** @param patience how long a step waits for the one that makes what it misses too, before it wants the same lock */
+    /**
+     * Creates a lock table.
+     *
+     * @param contentionWait how long a step waits for another step that needs the same additional lock, before
+     *     requesting that lock itself
+     */
     PathLocks(Duration patience) {
         this.patience = patience;
     }
 
     /**
-     * Work that runs with locks. It may run more than once: if it requires a lock that is not held, it is restarted
-     * with that lock.
+     * Work that runs under locks. May run more than once: if it needs a lock that is not held, it is restarted with
+     * that lock.
      */
     @FunctionalInterface
     interface Step<T> {
         T run(Held held) throws NamespaceException, IOException;
     }
 
-    /** Ends a step that requires another lock. */
+    /** Aborts a step that needs another lock. */
     private static final class MissingLock extends RuntimeException {
         private static final long serialVersionUID = 1;
         private final String key;
@@ -68,16 +72,16 @@ final class PathLocks {
         }
     }
 
-    /** The lock of one key; exists while a thread holds it or waits for it. */
+    /** The lock for one key. Exists only while a thread holds it or waits for it. */
     private static final class Node {
         final StampedLock lock = new StampedLock();
-        /** Changed only inside {@code compute} of the map. */
+        /** Modified only inside the map's {@code compute}. */
         int users;
     }
 
     private record Taken(String key, Node node, long stamp) {}
 
-    /** The step that was the first to miss the lock of a key. */
+    /** The first step that needed the additional lock for a key. */
     private record First(String key, CountDownLatch end) {}
 
     static String key(EntryPath path) {
@@ -85,21 +89,21 @@ final class PathLocks {
     }
 
     /**
-     * The lock key for the shared state of a hard link. It sorts after all paths: it can be locked after paths, but no
-     * path after it.
+     * Returns the lock key for a hard link's shared state. It sorts after all paths, so it can be locked after a path
+     * but never before one.
      */
     static String linkKey(ByteString linkId) {
         return "link:" + HexFormat.of().formatHex(linkId.toByteArray());
     }
 
     /**
-     * Runs a step with the locks of these keys and those that it requires.
+     * Runs a step holding the locks for the given keys and any others it turns out to need.
      *
-     * <p>If several steps need the same additional lock, one of them gets it. The others begin again after that one, with the locks that
-     * they had, because most of them do not need the additional one any more. So the first writes into a new directory wait for the write
-     * that makes the directory, but not for each other.
+     * <p>If several steps need the same additional lock, only one acquires it. The others wait for that step and then
+     * retry with their original locks, because most no longer need the additional one. The first writes into a new
+     * directory thus wait for the write that creates it, but not for each other.
      *
-     * @throws NamespaceException BUSY if one of them was not released in time
+     * @throws NamespaceException BUSY if a lock was not released in time
      */
     <T> T run(Collection<String> keys, Step<T> step) throws NamespaceException, IOException {
         Set<String> wanted = new TreeSet<>(keys);
@@ -110,7 +114,7 @@ final class PathLocks {
                 try (Held held = acquire(wanted)) {
                     return step.run(held);
                 } catch (MissingLock missing) {
-                    // Only the first time, so that no two steps wait for each other.
+                    // Only on the first restart, so that two steps never wait for each other.
                     CountDownLatch other = null;
                     if (!isRestart) {
                         own = new First(missing.key, new CountDownLatch(1));
@@ -125,7 +129,11 @@ final class PathLocks {
         }
     }
 
-    /** Waits for the end of another step. @return false if it takes longer */
+    /**
+     * Waits for another step to finish.
+     *
+     * @return false on timeout
+     */
     private boolean await(CountDownLatch end, String key) throws IOException {
         try {
             return end.await(patience.toNanos(), TimeUnit.NANOSECONDS);
@@ -145,9 +153,13 @@ final class PathLocks {
         }
     }
 
-    /** @return empty if not all of them could be locked in time; none is held then */
+    /**
+     * Acquires the locks for the given keys.
+     *
+     * @return empty on timeout, in which case none is held
+     */
     Optional<Held> acquire(Set<String> keys, Duration limit) throws InterruptedException {
-        // By key, whether the lock is exclusive. The root needs no lock, because it cannot be moved.
+        // Maps each key to whether its lock is exclusive. The root needs no lock because it cannot be moved.
         TreeMap<String, Boolean> wanted = new TreeMap<>();
         for (String key : keys) {
             if (key.startsWith("/")) {
@@ -191,7 +203,7 @@ final class PathLocks {
         nodes.computeIfPresent(key, (same, node) -> --node.users == 0 ? null : node);
     }
 
-    /** A set of held locks. Used by one thread at a time. */
+    /** A set of held locks. Not thread-safe. */
     final class Held implements AutoCloseable {
         private final List<String> keys;
         private List<Taken> taken;
@@ -202,7 +214,10 @@ final class PathLocks {
             this.taken = taken;
         }
 
-        /** Returns if this path is locked, itself or through a parent; otherwise restarts the step with it. */
+        /**
+         * Returns normally if this path is locked, directly or through an ancestor; otherwise restarts the step with
+         * that lock.
+         */
         void require(EntryPath path) {
             String text = path.toString();
             for (String key : keys) {
@@ -212,8 +227,8 @@ final class PathLocks {
         }
 
         /**
-         * Returns if the shared state of this hard link is locked; otherwise restarts the step with it. Does nothing
-         * for other entries.
+         * Returns normally if this hard link's shared state is locked; otherwise restarts the step with that lock. Does
+         * nothing for other entries.
          */
         void requireLink(Entry entry) {
             if (entry.getHardLinkId().isEmpty()) return;
@@ -221,14 +236,14 @@ final class PathLocks {
             if (!keys.contains(key)) throw new MissingLock(key);
         }
 
-        /** Transfers the locks to the returned object; only that one can release them then. */
+        /** Transfers ownership of the locks to the returned object, which alone can then release them. */
         Held handOver() {
             Held next = new Held(keys, taken);
             taken = List.of();
             return next;
         }
 
-        /** Releases the locks. Later calls do nothing. */
+        /** Releases the locks. Idempotent. */
         @Override
         public void close() {
             List<Taken> all = taken;

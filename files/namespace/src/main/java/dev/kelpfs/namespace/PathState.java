@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state of a path at another filer.
+ * The state of a path on another filer.
  *
  * @param entry empty if the path was deleted
- * @param renamedPaths paths that had the data of the entry before it was renamed, and its own; empty if it never was
- * @param linkId hard link of the entry that was deleted or replaced; empty for none
- * @param linkState what the other names of that link share; empty if there are none
+ * @param renamedPaths the paths that held the entry's data before it was renamed, plus its own; empty if it was never
+ *     renamed
+ * @param linkId the hard link id of the deleted or replaced entry; empty if none
+ * @param linkState the state shared by that link's other names; empty if there are none
  */
 public record PathState(
         EntryPath path, Optional<Entry> entry, EntryVersion version, Origin origin, List<String> renamedPaths,
@@ -23,12 +24,12 @@ public record PathState(
         renamedPaths = List.copyOf(renamedPaths);
     }
 
-    /** What became of a state that was applied here. */
+    /** The result of applying a state locally. */
     public enum Outcome {
         APPLIED,
-        /** What is here is as new, or newer. */
+        /** The local state is at least as new. */
         OLDER,
-        /** Nothing was changed: a directory would go that still has contents here. */
+        /** Nothing was changed, because it would remove a directory that is not empty locally. */
         HAS_CONTENTS
     }
 }

@@ -6,8 +6,8 @@ import dev.kelpfs.wire.filer.Entry;
 import java.util.Optional;
 
 /**
- * A condition on the current state of an entry, checked atomically with the change. It may be called more than once and
- * must not have side effects.
+ * A condition on an entry's current state, checked atomically with the change. May be called more than once and must
+ * not have side effects.
  */
 @FunctionalInterface
 public interface Precondition {
@@ -17,7 +17,11 @@ public interface Precondition {
         if (ImpliedDirectory.hide(current).isPresent()) throw new NamespaceException(Reason.ALREADY_EXISTS, current.get().getName());
     };
 
-    /** @throws NamespaceException if it does not hold */
+    /**
+     * Checks the condition.
+     *
+     * @throws NamespaceException if it does not hold
+     */
     void check(Optional<Entry> current) throws NamespaceException;
 
     default Precondition and(Precondition other) {

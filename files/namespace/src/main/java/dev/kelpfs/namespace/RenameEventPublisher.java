@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the events for the contents of renamed directories, one for each entry, as subscribers expect. This happens
- * after the rename was committed. The old and the new path stay locked until it is done, so that events are in order.
- * The progress is stored, and a restarted filer continues from there.
+ * Publishes one event per entry in a renamed directory, as subscribers expect. This happens after the rename is
+ * committed. Both paths stay locked until it finishes, to keep events in order. Progress is persisted, so a restarted
+ * filer resumes where it left off.
  */
 final class RenameEventPublisher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RenameEventPublisher.class);
@@ -37,7 +37,11 @@ final class RenameEventPublisher implements AutoCloseable {
     private final PathLocks locks;
     private final ExecutorService threads;
 
-    /** @param threads closed with this one */
+    /**
+     * Creates a publisher.
+     *
+     * @param threads shut down when this publisher is closed
+     */
     RenameEventPublisher(EntryStore store, Entries entries, ChangeLog log, PathLocks locks, ExecutorService threads) {
         this.store = store;
         this.entries = entries;
@@ -50,7 +54,7 @@ final class RenameEventPublisher implements AutoCloseable {
         return Executors.newFixedThreadPool(MAX_CONCURRENT, Thread.ofVirtual().name("kelp-filer-move-", 0).factory());
     }
 
-    /** Continues after a restart of the filer. Must be called before any change. */
+    /** Resumes unfinished work after a filer restart. Must be called before any change. */
     void resume() throws NamespaceException, IOException {
         for (JournalRecord each : log.moves().recorded()) {
             DirectoryMove move = DirectoryMove.parseFrom(each.bytes());
@@ -61,7 +65,11 @@ final class RenameEventPublisher implements AutoCloseable {
         }
     }
 
-    /** @param held locks of the old and the new path; released at the end */
+    /**
+     * Starts publishing the events for a rename.
+     *
+     * @param held the locks on the old and new paths; released on completion
+     */
     void start(long number, DirectoryMove move, PathLocks.Held held) {
         threads.execute(() -> {
             try (held) {
@@ -72,14 +80,14 @@ final class RenameEventPublisher implements AutoCloseable {
         });
     }
 
-    /** The same after a commit that failed: the store may have made it, or may still do so. */
+    /** Like {@link #start}, but after a failed commit, which the store may have applied or may still apply. */
     void startIfMade(DirectoryMove move, PathLocks.Held held) {
         if (!log.moves().isOpen(move)) return;
         PathLocks.Held kept = held.handOver();
         threads.execute(() -> {
             try (kept) {
                 OptionalLong number = repeat(move, () -> {
-                    // First the store completes what it has begun.
+                    // First let the store finish any pending write.
                     log.commit(log.begin());
                     return log.moves().find(move);
                 });
@@ -115,7 +123,7 @@ final class RenameEventPublisher implements AutoCloseable {
         }
     }
 
-    /** Stops; the remaining events are created after the next start. */
+    /** Stops publishing. The remaining events are published after the next startup. */
     @Override
     public void close() {
         threads.shutdownNow();
@@ -126,7 +134,7 @@ final class RenameEventPublisher implements AutoCloseable {
         }
     }
 
-    /** The progress of one directory. */
+    /** Tracks the progress for one directory. */
     private final class Progress implements TreeVisitor {
         private final long number;
         private final EntryPath from;

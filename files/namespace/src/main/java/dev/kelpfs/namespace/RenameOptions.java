@@ -3,11 +3,11 @@ package dev.kelpfs.namespace;
 import dev.kelpfs.namespace.changelog.Origin;
 
 /**
- * Options of a rename.
+ * Options for a rename.
  *
- * @param replaces whether a file or an empty directory at the new path is replaced; if false, the change is refused
- * @param makesParents whether missing parents of the new path are created; if false, its parent must exist
- * @param target condition on the entry at the new path
+ * @param replaces whether to replace a file or empty directory at the new path; if false, the rename is rejected
+ * @param createsParents whether to create missing parents of the new path; if false, its parent must exist
+ * @param target a precondition on the entry at the new path
  */
 public record RenameOptions(boolean replaces, boolean makesParents, Precondition target, Origin origin) {
     public static final RenameOptions DEFAULT = new RenameOptions(true, true, Precondition.NONE, Origin.HERE);

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Renames entries. A directory moves with all its contents in one step, however many there are. */
+/** Renames entries. A directory moves atomically with all its contents, regardless of their number. */
 final class Renames {
     private final BucketPaths buckets;
     private final PathGuard guard;
@@ -25,7 +25,11 @@ final class Renames {
         this.deletes = deletes;
     }
 
-    /** @return the moved directory, if events for its contents must be created after the commit */
+    /**
+     * Renames an entry.
+     *
+     * @return the moved directory, if events for its contents must be published after the commit
+     */
     Optional<DirectoryMove> rename(LockedTransaction change, EntryPath from, EntryPath to, RenameOptions options)
             throws NamespaceException, IOException {
         Origin origin = options.origin();
@@ -48,7 +52,7 @@ final class Renames {
             throw new NamespaceException(EntryMode.isDirectory(target.get()) ? Reason.IS_DIRECTORY : Reason.IS_FILE, to);
         }
         if (!change.entries.isEmpty(to)) throw new NamespaceException(Reason.NOT_EMPTY, to);
-        // Only expired entries can be left there.
+        // Only expired entries can remain at the destination.
         deletes.clear(change, to, false, origin);
         deletes.delete(change, to, DeleteOptions.DEFAULT.from(origin));
         writes.makeParents(change, to, source, origin);
@@ -64,7 +68,10 @@ final class Renames {
         return Optional.of(contents);
     }
 
-    /** The entry with the time of its last change, which a rename is, too: backup programs see by it what has a new name. */
+    /**
+     * Returns the entry with an updated ctime. A rename counts as a change, which is how backup tools detect renamed
+     * files.
+     */
     private static Entry changed(Entry entry, Instant now) {
         return entry.toBuilder()
                 .setAttributes(entry.getAttributes().toBuilder().setCtime(now.getEpochSecond()).setCtimeNs(now.getNano())).build();

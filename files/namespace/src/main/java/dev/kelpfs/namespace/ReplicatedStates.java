@@ -14,11 +14,11 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Applies states of paths from other filers. All filers decide alike which state of a path stays, whatever the order in which they get
- * them. Path rules are not checked: the filer where the change was made has done that. Data is not deleted: that filer does it.
+ * Applies path states received from other filers. All filers converge on the same state for a path regardless of
+ * arrival order. Path rules are not checked and data is not deleted, because the originating filer does both.
  */
 final class ReplicatedStates {
-    /** Chooses one of two entries whose times of writing are unknown. */
+    /** Tie-breaker for two entries whose write times are unknown. */
     private static final Comparator<Entry> WITHOUT_VERSION = Comparator.<Entry>comparingLong(entry -> entry.getAttributes().getMtime())
             .thenComparingInt(entry -> entry.getAttributes().getMtimeNs())
             .thenComparing(ReplicatedStates::bytes, Arrays::compareUnsigned);
@@ -37,7 +37,7 @@ final class ReplicatedStates {
         Optional<Entry> current = change.entries.stored(path);
         if (current.isPresent()) change.held.requireLink(current.get());
         if (state.entry().isPresent()) change.held.requireLink(state.entry().get());
-        // Also if the state is older than the one here: that one may have the same data.
+        // Do this even if the state is older than the local one, which may share the same data.
         state.entry().ifPresent(entry -> change.steps().addRenamed(entry.getChunksList(), state.renamedPaths()));
         if (!isNewer(state, log.version(path), current)) return PathState.Outcome.OLDER;
 
@@ -46,7 +46,7 @@ final class ReplicatedStates {
         if (isDirectory && !staysDirectory && !change.entries.isEmpty(path)) return PathState.Outcome.HAS_CONTENTS;
         change.steps().replicate(path, state.version());
         if (state.entry().isPresent()) put(change, path, state.entry().get(), current, state);
-        // Also if there was no entry here, because the filers that follow this one need the deletion.
+        // Do this even if there was no local entry, because the filers following this one need the delete.
         else change.steps().delete(path, current.orElse(Entry.newBuilder().setName(path.name()).build()), false, state.origin());
         if (!state.linkId().isEmpty() && isNewerLink(state, state.linkId())) change.steps().putValue(state.linkId(), state.linkState());
         return PathState.Outcome.APPLIED;
@@ -62,7 +62,10 @@ final class ReplicatedStates {
         }
     }
 
-    /** What the names of a hard link share can have changed here through another name. */
+    /**
+     * Returns whether the state is newer than the hard link's shared state, which may have been changed locally through
+     * another name.
+     */
     private boolean isNewerLink(PathState state, ByteString linkId) throws IOException {
         EntryVersion known = log.linkVersion(linkId);
         return known.equals(EntryVersion.NONE) || state.version().compareTo(known) > 0;
@@ -75,7 +78,7 @@ final class ReplicatedStates {
                 && (current.isEmpty() || WITHOUT_VERSION.compare(state.entry().get(), current.get()) > 0);
     }
 
-    /** The same bytes for equal entries, whatever the order of their extended attributes. */
+    /** Serializes an entry deterministically, regardless of the order of its extended attributes. */
     static byte[] bytes(Entry entry) {
         byte[] bytes = new byte[entry.getSerializedSize()];
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);

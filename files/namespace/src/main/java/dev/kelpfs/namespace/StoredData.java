@@ -8,11 +8,11 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The data of files, as far as changes of names depend on it. Safe for all threads; calls that throw {@link IOException} block for a
- * limited time.
+ * The operations on file data that metadata changes depend on. Thread-safe; methods that throw {@link IOException}
+ * block for a bounded time.
  */
 public interface StoredData {
-    /** For names without data. */
+    /** An implementation for a namespace without data. */
     StoredData NONE = new StoredData() {
         @Override
         public boolean isUsual(String collection) {
@@ -38,26 +38,26 @@ public interface StoredData {
         public void discard(Collection<FileChunk> chunks) {}
     };
 
-    /** Whether the data of files outside of buckets is in this collection if nothing else is said. */
+    /** Returns whether this is the default collection for files outside buckets. */
     boolean isUsual(String collection);
 
     /**
-     * Whether the cluster has no filer with other names, whose buckets may have the same collections; one that is stopped counts, too.
-     * False if nobody can tell.
+     * Returns whether the cluster has no filer, running or stopped, with a different namespace whose buckets could use
+     * the same collections. Returns false if this cannot be determined.
      */
     boolean isOnlyOfThisFiler();
 
-    /** The number of files that a collection has now, as far as the masters know. */
+    /** Returns the current number of files in a collection, according to the masters. */
     long files(String collection) throws IOException;
 
     /**
-     * Copies data to where new data of a path belongs.
+     * Copies data to where new data for a path would be placed.
      *
-     * @param ttl how long it is kept there
-     * @return chunks that no entry has yet, with the same content at the same offsets
+     * @param ttl the TTL of the copy
+     * @return chunks with the same content at the same offsets, which no entry references yet
      */
     List<FileChunk> copy(EntryPath path, List<FileChunk> chunks, Ttl ttl) throws IOException;
 
-    /** Deletes chunks that no entry has. */
+    /** Deletes chunks that no entry references. */
     void discard(Collection<FileChunk> chunks);
 }

@@ -4,12 +4,12 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 
-/** Receives all entries below a directory. It may block, and may delete visited entries. */
+/** Receives all entries below a directory. May block, and may delete visited entries. */
 public interface TreeVisitor {
     /**
-     * Called for every entry; the contents of a directory follow.
+     * Called for every entry, before a directory's contents.
      *
-     * @return false to skip the contents of a directory; {@link #leave} is not called for it then
+     * @return false to skip a directory's contents, in which case {@link #leave} is not called for it
      */
     boolean enter(EntryPath path, Entry entry) throws NamespaceException, IOException;
 

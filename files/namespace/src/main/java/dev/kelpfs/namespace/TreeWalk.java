@@ -11,8 +11,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Visits everything below a directory, depth first: names ordered by their bytes, a directory before and after its
- * contents. Memory is limited: the deeper a directory, the fewer of its entries are read at a time.
+ * Visits everything below a directory, depth first in byte order of the names, visiting each directory before and after
+ * its contents. Memory use is bounded by reading smaller pages at greater depths.
  */
 final class TreeWalk {
     private static final int PAGE_ENTRIES = 1024;
@@ -58,7 +58,7 @@ final class TreeWalk {
         walk.run(visitor);
     }
 
-    /** Continues an earlier walk after an entry that was visited there. */
+    /** Resumes an earlier walk after the given visited entry. */
     static void continued(EntryPath directory, EntryPath entered, Entries entries, TreeVisitor visitor)
             throws NamespaceException, IOException {
         TreeWalk walk = new TreeWalk(entries);

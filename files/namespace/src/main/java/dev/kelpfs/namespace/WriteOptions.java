@@ -3,13 +3,14 @@ package dev.kelpfs.namespace;
 import dev.kelpfs.namespace.changelog.Origin;
 
 /**
- * How an entry is written.
+ * Options for writing an entry.
  *
- * @param precondition condition on the existing entry
- * @param parents what is done about its parent directories
+ * @param precondition a condition on the existing entry
+ * @param parents how to handle missing parent directories
  * @param durable whether the change is synced before it is acknowledged
- * @param isComplete whether a file with new content is complete, so that rules of its path may protect it from now on
- * @param isSameContent whether the new chunks have the same content as the old ones; no path rule refuses such a change
+ * @param isComplete whether a file with new content is complete, so that path rules may protect it from now on
+ * @param isSameContent whether the new chunks have the same content as the old ones; path rules never reject such a
+ *     change
  */
 public record WriteOptions(Precondition precondition, Parents parents, boolean durable, boolean isComplete, boolean isSameContent,
         Origin origin) {
@@ -19,7 +20,7 @@ public record WriteOptions(Precondition precondition, Parents parents, boolean d
         return new WriteOptions(precondition.and(holds), parents, durable, isComplete, isSameContent, origin);
     }
 
-    /** For changes of entries that exist. */
+    /** Returns options that skip the parent check, for changes to existing entries. */
     public WriteOptions withoutParents() {
         return with(Parents.IGNORED);
     }
@@ -32,12 +33,18 @@ public record WriteOptions(Precondition precondition, Parents parents, boolean d
         return new WriteOptions(precondition, parents, true, isComplete, isSameContent, origin);
     }
 
-    /** For writers that store a file as a whole. Mounts write in several steps, and protect files themselves. */
+    /**
+     * Returns options for writers that store a file in one piece. Mounts write in several steps and protect files
+     * themselves.
+     */
     public WriteOptions complete() {
         return new WriteOptions(precondition, parents, durable, true, isSameContent, origin);
     }
 
-    /** For the filer's own work at files that are stored already: their parents exist, and no reader sees a difference. */
+    /**
+     * Returns options for the filer's internal maintenance of existing files, whose parents exist and whose readers see
+     * no difference.
+     */
     public WriteOptions withSameContent() {
         return new WriteOptions(precondition, Parents.IGNORED, durable, isComplete, true, origin);
     }

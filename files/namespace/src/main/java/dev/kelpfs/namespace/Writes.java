@@ -17,7 +17,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes single entries, and creates their parent directories. */
+/** Writes individual entries and creates their parent directories. */
 final class Writes {
     private final BucketPaths buckets;
     private final PathGuard guard;
@@ -32,8 +32,10 @@ final class Writes {
     }
 
     /**
-     * @param alwaysNotify whether a write that changes nothing has an event too
-     * @return the entry as it is now
+     * Writes an entry.
+     *
+     * @param alwaysNotify whether a no-op write also emits an event
+     * @return the resulting entry
      */
     Entry write(LockedTransaction change, EntryPath path, EntryEdit edit, WriteOptions options, boolean alwaysNotify)
             throws NamespaceException, IOException {
@@ -48,7 +50,7 @@ final class Writes {
         Optional<Entry> shared = options.isSameContent() ? Optional.empty() : HardLinks.ofOtherNames(change.entries, current, wanted);
         Entry ruled = options.isSameContent() ? wanted : PathGuard.keepProtection(rule, shared, wanted);
         Entry sent = options.isComplete() ? guard.protect(rule, current, ruled, change.entries.nowSeconds()) : ruled;
-        // The filer's own work decides for itself, and a new name must not end the life of a file that has others.
+        // Internal maintenance sets the TTL itself, and a new hard link must not make a file with other names expire.
         boolean isDecided = options.isSameContent() || (current.isEmpty() && shared.isPresent());
         int ttlSeconds = isDecided ? sent.getAttributes().getTtlSec() : ttl.ofEntry(path, sent, current, change.entries);
         Entry all = EntryRules.accept(path, sent, current, ttlSeconds, change.entries.nowSeconds());
@@ -78,10 +80,11 @@ final class Writes {
     }
 
     /**
-     * A new directory as it is stored. If the collection of a new bucket has other data already, the bucket is marked, and deleting the
-     * bucket does not delete the collection. The bucket is also marked if this is unknown; then deleting it takes longer.
+     * Returns a new directory as it should be stored. If a new bucket's collection already contains other data, the
+     * bucket is marked so that deleting it does not drop the collection. It is also marked if that cannot be
+     * determined, which only makes its deletion slower.
      *
-     * @param first the entry with which it is made
+     * @param first the entry whose write creates the directory
      */
     private Entry made(LockedTransaction change, EntryPath path, Entry directory, Entry first) throws NamespaceException, IOException {
         if (!buckets.isBucket(path)) return directory;
@@ -94,9 +97,11 @@ final class Writes {
     }
 
     /**
-     * A bucket must not be made while the data of an older one with its name is being deleted: its own would go with it.
+     * Checks that no older bucket with the same name is still having its data deleted, which would delete the new
+     * bucket's data too.
      *
-     * @param first the entry with which the bucket is made. Its data is lost if it was stored before the older bucket was deleted
+     * @param first the entry whose write creates the bucket; its data is lost if it was stored before the older bucket
+     *     was deleted
      */
     private void requireNoOldData(LockedTransaction change, EntryPath made, Entry first) throws NamespaceException, IOException {
         DroppedCollections dropped = change.droppedCollections();
@@ -124,7 +129,7 @@ final class Writes {
         }
     }
 
-    /** Directories above a path stay where they are while the path is held. */
+    /** Checks that the parent is a directory. Ancestors cannot move while the path is locked. */
     static void requireDirectoryAbove(LockedTransaction change, EntryPath path) throws NamespaceException, IOException {
         EntryPath directory = path.parent();
         if (directory.isRoot()) return;
@@ -143,12 +148,18 @@ final class Writes {
 
     private enum Making { ORDINARY, IMPLIED, REPLICATED }
 
-    /** Creates missing parent directories, from the top. A file among them becomes a directory, unless its data has an end. */
+    /**
+     * Creates missing parent directories, top down. An ancestor that is a file becomes a directory, unless it has a
+     * TTL.
+     */
     void makeParents(LockedTransaction change, EntryPath path, Entry child, Origin origin) throws NamespaceException, IOException {
         makeParents(change, path, child, origin, Making.ORDINARY);
     }
 
-    /** Makes the parents of an entry that another filer has already. So no name is refused, and a directory replaces a file of its name. */
+    /**
+     * Creates the parents of an entry replicated from another filer. No name is rejected, and a directory replaces a
+     * file of the same name.
+     */
     void makeReplicatedParents(LockedTransaction change, EntryPath path, Entry child, Origin origin)
             throws NamespaceException, IOException {
         makeParents(change, path, child, origin, Making.REPLICATED);
@@ -167,7 +178,7 @@ final class Writes {
         for (EntryPath parent : missing) {
             Optional<Entry> file = change.entries.find(parent);
             if (making != Making.REPLICATED) buckets.requireName(parent);
-            // Directories do not expire: one that was such a file would be left with data that cannot be read.
+            // Directories do not expire, so one converted from such a file would be left with unreadable data.
             boolean hasEnd = file.isPresent() && Expiry.secondsLeft(file.get(), change.entries.nowSeconds()) > 0;
             if (hasEnd && making != Making.REPLICATED) {
                 throw new NamespaceException(Reason.INVALID, parent + " is a file with a TTL; nothing can be stored below it");

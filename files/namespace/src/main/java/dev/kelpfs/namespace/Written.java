@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The result of a write.
  *
- * @param entry as it is stored now
- * @param event the event; empty if the entry did not change, or has no events
+ * @param entry the entry as now stored
+ * @param event the event, or empty if the entry did not change or has no events
  */
 public record Written(Entry entry, Optional<SubscribeMetadataResponse> event) {}

@@ -33,9 +33,9 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random operations against a model, with the process dying at every single write to the store, before or after it took effect.
- * Afterwards the tree is what it was before the operation or what it should be after it; whoever follows the events has the same tree;
- * and data is needed by an entry, or noted to be deleted, but never both or neither.
+ * Runs random operations against a model and crashes the process at every store write, both before and after the write
+ * takes effect. After recovery, the tree must match the state before or after the operation, an event subscriber must
+ * see the same tree, and every chunk must be either referenced by an entry or queued for deletion, but not both.
  */
 class NamespaceCrashTest {
     private static final int OPERATIONS = 25;
@@ -78,7 +78,7 @@ class NamespaceCrashTest {
         }).operations();
     }
 
-    /** The same in a database that makes one row at a time: the filer dies at every single row. */
+    /** Runs the same test on a database that writes one row at a time, crashing the filer at every row. */
     @Test
     void aCrashAtAnyRowOfADatabaseLeavesTheOldOrTheNewState() {
         SeededRounds.run("NamespaceCrashTest-rows", 2, seed -> {
@@ -114,7 +114,7 @@ class NamespaceCrashTest {
         }).operations();
     }
 
-    /** Where the names are, and the process that dies. */
+    /** The metadata store, together with the process that crashes. */
     private interface Disk {
         EntryStore first() throws IOException;
 
@@ -122,14 +122,14 @@ class NamespaceCrashTest {
 
         long writes();
 
-        /** As the next process opens it. */
+        /** Opens the store as the next process would. */
         EntryStore again() throws IOException;
     }
 
     /** One sequence of operations, up to the crash. */
     private static final class Run {
         private final Disk process;
-        /** As it was opened last. */
+        /** The most recently opened store. */
         private EntryStore disk;
         private final SplittableRandom random;
         private final String name;
@@ -231,7 +231,7 @@ class NamespaceCrashTest {
                 String now = tree(names);
                 String what = name + " after " + operation;
                 if (!now.equals(before.toString()) && !now.equals(model.toString())) {
-                    // Only a recursive deletion may stop half-way.
+                    // Only a recursive delete may be partially applied.
                     List<String> rest = now.lines().toList();
                     assertThat(before.toString().lines()).as(what).containsAll(rest);
                     assertThat(rest).as(what).containsAll(model.toString().lines().toList());
@@ -247,7 +247,7 @@ class NamespaceCrashTest {
                     () -> process.hasCrashed() && !isRecovering || disk.lastNumber(Journal.MOVES) == 0);
         }
 
-        /** What somebody has who did nothing but follow the events. */
+        /** Returns the tree that a subscriber would build from the events alone. */
         private TreeModel followed() throws IOException {
             TreeModel copy = new TreeModel();
             ChangeLog.open(disk, InstantSource.system(), new Random(1)).read(0, event -> {

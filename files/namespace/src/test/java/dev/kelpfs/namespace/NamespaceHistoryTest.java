@@ -30,8 +30,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /**
- * Several clients create, rename, delete, look up and list the same few names at the same time. Their answers must be those of some order
- * of the operations, one after another, in which each lies between its call and its answer (linearizability).
+ * Tests linearizability. Several clients concurrently create, rename, delete, look up and list the same few names. The
+ * results must match some sequential order in which each operation takes effect between its invocation and its
+ * response.
  */
 class NamespaceHistoryTest {
     private static final int CLIENTS = 4;
@@ -54,7 +55,9 @@ class NamespaceHistoryTest {
         });
     }
 
-    /** The checker itself: an answer that shows a deleted file is wrong, unless the deletion was still under way. */
+    /**
+     * Tests the checker itself: a read that returns a deleted file is invalid unless the delete was still in progress.
+     */
     @Test
     void staleAnswersHaveNoOrder() {
         OperationHistory.Call made = call(OperationHistory.Kind.CREATE, "made", 1, 2);
@@ -91,8 +94,8 @@ class NamespaceHistoryTest {
     }
 
     /**
-     * Does one operation. A listing is no snapshot: it answers for each name at some moment of its own, as if they were looked up
-     * one by one.
+     * Runs one operation. A listing is not a snapshot: it observes each name at a different moment, as if the names
+     * were looked up one by one.
      */
     private static Map<OperationHistory.Operation, String> answers(Namespace names, String root, OperationHistory.Operation operation)
             throws Exception {

@@ -87,7 +87,9 @@ class NamespaceTest {
         assertThat(names.find(path("/short/g"))).as("rejecting it would block replication from the other filer").isPresent();
     }
 
-    /** Its data would be deleted with that of the old one, as both are in the collection of that name. */
+    /**
+     * Otherwise its data would be deleted along with the old bucket's, because both use the collection of that name.
+     */
     @Test
     void aBucketIsMadeAgainWhenTheOldDataIsDeleted() throws Exception {
         log.droppedCollections().follow(List.of());
@@ -125,7 +127,10 @@ class NamespaceTest {
         assertThat(names.create(path("/buckets/one/g"), later, WriteOptions.DEFAULT).entry().getChunksCount()).isOne();
     }
 
-    /** An object that another filer has got meanwhile would lose its data with the collection. */
+    /**
+     * Otherwise an object written concurrently through another filer would lose its data when the collection is
+     * dropped.
+     */
     @Test
     void aBucketThatOthersHaveTooIsDeletedFileByFile() throws Exception {
         log.share();
@@ -148,7 +153,7 @@ class NamespaceTest {
         }
     }
 
-    /** With a newer one it would remove what another filer has stored there meanwhile. */
+    /** With a newer version, the expiry would remove an object that another filer has since stored at that path. */
     @Test
     void anExpiredObjectKeepsItsVersion() throws Exception {
         log.recordVersions();
@@ -183,13 +188,13 @@ class NamespaceTest {
         assertThat(names.find(path("/e/s/y"))).isPresent();
         assertThat(names.find(path("/d/s/y"))).isEmpty();
 
-        // A write at the old place comes after all that tells of its former contents.
+        // A write to the old path is ordered after all events for its former contents.
         create("/d/x", 0600);
         assertThat(events().subList(before, events().size())).containsExactly(
                 "-/e", "/d>/e", "/d/s>/e/s", "/d/s/y>/e/s/y", "/d/x>/e/x", "+/d", "+/d/x");
     }
 
-    /** As on local disks: backup programs see by the time of the change what has a new name. */
+    /** A rename updates ctime, as on local file systems. Backup tools rely on this to detect renamed files. */
     @Test
     void aRenameIsAChange() throws Exception {
         for (String path : List.of("/old/file", "/old/link", "/old/directory/file")) {
@@ -288,7 +293,7 @@ class NamespaceTest {
         assertThat(store.find(path("/s/abc")).orElseThrow().getAttributes().getTtlSec()).isEqualTo(180);
     }
 
-    /** Its files were gone after the time of the old path. */
+    /** Regression test: moved files expired after the TTL of their old path. */
     @Test
     void movedFilesLiveAsLongAsTheirNewPathSays() throws Exception {
         rules = PathRules.parse("""
@@ -308,12 +313,12 @@ class NamespaceTest {
             data.copies.clear();
             names.rename(path(move[0]), path(move[1]), Origin.HERE);
             assertThat(ttlOf(move[2])).as("%s after the move", move[2]).isEqualTo(Integer.parseInt(move[3]));
-            // The data is kept as long as the name.
+            // The data lives as long as the entry.
             assertThat(data.copies).isEqualTo(move[3].equals("300") ? List.of() : List.of(Ttl.covering(Integer.parseInt(move[3]))));
         }
     }
 
-    /** Gateways move an object in a transaction of their own, which sees what is at both keys. */
+    /** Gateways move an object in their own transaction, which sees the entries at both keys. */
     @Test
     void aFileThatIsMovedInATransactionLivesAsLongAsItsNewPathSays() throws Exception {
         rules = PathRules.parse("{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/tmp/\", \"ttl\": \"1m\"}]}");
@@ -331,7 +336,7 @@ class NamespaceTest {
         assertThat(data.copies).as("the data lives as long as the entry").containsExactly(Ttl.NONE, Ttl.parse("1m"));
     }
 
-    /** A rule held for uploads only. */
+    /** Regression test: the rule applied only to uploads. */
     @Test
     void filesThatAreMovedToAWriteOncePathAreProtectedThere() throws Exception {
         create("/open/old", 0600);
@@ -344,13 +349,13 @@ class NamespaceTest {
             refused(Reason.WRITE_ONCE, () -> names.delete(path(file), DeleteOptions.DEFAULT));
             refused(Reason.WRITE_ONCE, () -> names.rename(path(file), path("/out"), Origin.HERE));
         }
-        // Its own time is long ago, but it has come now.
+        // Its mtime is old, but retention counts from its arrival.
         Entry copied = Entry.newBuilder().setAttributes(FuseAttributes.newBuilder().setFileMode(0600).setMtime(1)).build();
         names.create(path("/fixed/copied"), copied, WriteOptions.DEFAULT.complete());
         refused(Reason.WRITE_ONCE, () -> names.delete(path("/fixed/copied"), DeleteOptions.DEFAULT));
     }
 
-    /** By its other name, a file could be changed although a rule forbids it. */
+    /** Otherwise a protected file could be modified through its other link. */
     @Test
     void whatARuleProtectsGetsNoOtherName() throws Exception {
         create("/closed/x", 0600);
@@ -368,7 +373,7 @@ class NamespaceTest {
         assertThat(names.find(path("/fixed/new"))).as("it was the only remaining link").isPresent();
     }
 
-    /** The other name was there before the rule, so it cannot be refused. */
+    /** The other link predates the rule, so it cannot be rejected. */
     @Test
     void aFileThatIsWriteOnceUnderOneNameCannotBeChangedByAnother() throws Exception {
         create("/fixed/x", 0600);
@@ -388,12 +393,12 @@ class NamespaceTest {
         link("/tmp/x", "/tmp/third");
         change("/tmp/x", file -> file.setWormEnforcedAtTsNs(0));
         names.delete(path("/tmp"), DeleteOptions.DEFAULT.recursively());
-        // As from a backup of the names.
+        // Mimics a restore from a metadata backup.
         refused(Reason.WRITE_ONCE, () -> names.create(path("/open/x"), fixed.toBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT));
         assertThat(names.find(path("/fixed/x")).orElseThrow().toBuilder().setHardLinkCounter(2).build()).isEqualTo(fixed);
     }
 
-    /** The rules hold for what is in the directory, not for its own path. */
+    /** The rules match the directory's contents, not its own path. */
     @Test
     void aDirectoryCannotTakeFilesToWhereTheyWouldBeRefused() throws Exception {
         create("/dir/sub/x", 0600);
@@ -408,7 +413,7 @@ class NamespaceTest {
         refused(Reason.WRITE_ONCE, () -> change("/fixed/dir/sub/x", file -> file.setQuota(2)));
     }
 
-    /** The file was gone after a minute, by all its names. */
+    /** Regression test: the file expired after a minute under all of its links. */
     @Test
     void aNameWhereFilesExpireDoesNotEndAFileThatHasOthers() throws Exception {
         rules = PathRules.parse("{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/tmp/\", \"ttl\": \"1m\"}]}");
@@ -428,7 +433,7 @@ class NamespaceTest {
         }, WriteOptions.DEFAULT);
     }
 
-    /** Gives a file one more name, as mounts and SFTP do. */
+    /** Creates a hard link, as mounts and SFTP do. */
     private void link(String file, String other) throws Exception {
         names.change(List.of(), changes -> {
             Entry known = changes.find(path(file)).orElseThrow();
@@ -443,7 +448,7 @@ class NamespaceTest {
         return names.find(path(file)).orElseThrow().getAttributes().getTtlSec();
     }
 
-    /** The object itself could not be deleted, but all directories above it. */
+    /** Regression test: the object itself was protected, but any of its ancestor directories could be deleted. */
     @Test
     void whatHoldsALockedObjectStays() throws Throwable {
         names.create(path("/buckets/safe"), Entry.newBuilder().setIsDirectory(true)
@@ -462,7 +467,7 @@ class NamespaceTest {
                 refused(Reason.WRITE_ONCE, () -> names.delete(path(each), DeleteOptions.DEFAULT.recursively()));
             }
             refused(Reason.WRITE_ONCE, () -> names.rename(path("/buckets/safe/dir"), path("/buckets/safe/other"), Origin.HERE));
-            // Who may end it is a matter of the gateway, and only in one mode.
+            // The gateway decides who may bypass the lock, and only in governance mode.
             Namespace.Transactional<Boolean> deletion = changes -> {
                 changes.delete(path(object), DeleteOptions.DEFAULT);
                 return true;
@@ -476,7 +481,9 @@ class NamespaceTest {
         names.delete(path("/buckets/safe"), DeleteOptions.DEFAULT.recursively());
     }
 
-    /** The collection of a bucket can have been that of a path rule, whose files went with the bucket. */
+    /**
+     * Regression test: a path rule may use the same collection as a bucket, and its files were deleted with the bucket.
+     */
     @Test
     void aCollectionWithOtherFilesOutlivesItsBucket() throws Exception {
         rules = PathRules.parse("""
@@ -494,7 +501,7 @@ class NamespaceTest {
         assertThat(deleted).extracting(DataDeletion::getChunksCount).containsExactly(1, 1, 1, 0, 1);
     }
 
-    /** Copies nothing, but notes for how long data is to be kept. */
+    /** Copies no data, but records the requested TTL of each copy. */
     private static final class KnownData implements StoredData {
         final Map<String, Long> files = new HashMap<>();
         final List<Ttl> copies = new ArrayList<>();
@@ -526,7 +533,7 @@ class NamespaceTest {
         public void discard(Collection<FileChunk> chunks) {}
     }
 
-    /** A file that was written anew kept its name for ever, and lost its data after the time of the rule. */
+    /** Regression test: an overwritten file kept its entry forever but lost its data after the rule's TTL. */
     @Test
     void noEntryOutlivesItsData() throws Exception {
         names.create(path("/buckets/kept"), Entry.newBuilder().setIsDirectory(true)
@@ -585,7 +592,7 @@ class NamespaceTest {
         return seen;
     }
 
-    /** All events so far: {@code +} created, {@code -} deleted, {@code =} changed, {@code from>to} moved. */
+    /** Returns all events so far: {@code +} created, {@code -} deleted, {@code =} updated, {@code from>to} moved. */
     private List<String> events() throws IOException {
         List<String> events = new ArrayList<>();
         long[] last = new long[1];

@@ -9,20 +9,22 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Looks for an order of concurrent operations on one directory that explains their answers: depth first, with a memory of what was tried
- * (J. M. Wing and C. Gong, Testing and Verifying Concurrent Objects, 1993).
+ * A linearizability checker. Searches depth-first, with memoization, for an order of concurrent operations on one
+ * directory that explains their results (J. M. Wing and C. Gong, Testing and Verifying Concurrent Objects, 1993).
  */
 final class OperationHistory {
     static final List<String> NAMES = List.of("a", "b", "c");
 
     private OperationHistory() {}
 
-    /** {@code LIST} is recorded as a {@code FIND} of each name. */
+    /** Operation type. {@code LIST} is recorded as a {@code FIND} of each name. */
     enum Kind { CREATE, DELETE, RENAME, FIND, LIST }
 
     /**
-     * @param other the new name of a rename
-     * @param value what a new file is recognised by
+     * An operation on one name.
+     *
+     * @param other the target name of a rename
+     * @param value identifies a newly created file
      */
     record Operation(Kind kind, String name, String other, int value) {
         static Operation random(SplittableRandom random) {
@@ -35,7 +37,12 @@ final class OperationHistory {
         }
     }
 
-    /** @param called,answered moments of one clock that gives no moment twice */
+    /**
+     * A completed operation. Timestamps come from a single strictly increasing clock.
+     *
+     * @param called when the operation was invoked
+     * @param returned when it returned
+     */
     record Call(Operation operation, String answer, long called, long answered) {}
 
     private record Tried(BitSet done, Map<String, Integer> files) {}
@@ -47,7 +54,7 @@ final class OperationHistory {
     private static boolean hasOrder(List<Call> history, BitSet done, Map<String, Integer> files, Set<Tried> tried) {
         if (done.cardinality() == history.size()) return true;
         if (!tried.add(new Tried((BitSet) done.clone(), files))) return false;
-        // An operation can be next if no other one was answered before it was called.
+        // An operation can come next only if no remaining operation returned before it was invoked.
         long firstAnswer = Long.MAX_VALUE;
         for (int i = done.nextClearBit(0); i < history.size(); i = done.nextClearBit(i + 1)) {
             firstAnswer = Math.min(firstAnswer, history.get(i).answered);
@@ -64,7 +71,7 @@ final class OperationHistory {
         return false;
     }
 
-    /** @return the answer */
+    /** Applies the operation to the model and returns its result. */
     private static String apply(Operation operation, Map<String, Integer> files) {
         return switch (operation.kind) {
             case CREATE -> files.putIfAbsent(operation.name, operation.value) == null ? "made" : "refused";

@@ -25,7 +25,7 @@ class PathLocksTest {
     private final CyclicBarrier allOthersWrite = new CyclicBarrier(WRITERS - 1);
     private final AtomicBoolean exists = new AtomicBoolean();
 
-    /** One of them makes the directory. The others do not need its lock any more when they begin again. */
+    /** One writer creates the directory. When the others retry, they no longer need its lock. */
     @Test
     void firstWritesIntoADirectoryWaitForItsMakerButNotForEachOther() throws Exception {
         List<Future<EntryPath>> written = new ArrayList<>();
@@ -47,7 +47,7 @@ class PathLocksTest {
             held.require(file.parent());
         }
         if (exists.get()) {
-            // Passes only if all of them are in here at once.
+            // Passes only if all the other writers are in here concurrently.
             pass(allOthersWrite);
             return file;
         }

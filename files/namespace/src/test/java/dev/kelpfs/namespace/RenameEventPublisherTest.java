@@ -26,7 +26,7 @@ class RenameEventPublisherTest {
     private static final EntryPath NEW = EntryPath.parse("/new");
     private static final EntryPath NEW_FILE = EntryPath.parse("/new/file");
 
-    /** Does not say whether it made the next change. */
+    /** A store that can fail the next write without revealing whether it was applied. */
     private static final class SilentStore extends MemoryStore {
         private boolean isSilent;
         private boolean makesIt;
@@ -59,7 +59,10 @@ class RenameEventPublisherTest {
         names.close();
     }
 
-    /** With the version from before, another filer would take the file for deleted, and this one for there if it lost the rename. */
+    /**
+     * With the old version, another filer would consider the file deleted, and this one would consider it present if it
+     * lost the rename.
+     */
     @Test
     void theContentsOfARenamedDirectoryHaveItsVersionUntilTheyHaveTheirOwn() throws Exception {
         EntryVersion before = log.version(OLD_FILE);

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * Work for other threads that runs on that of a test when it says so, in random order. What is left at the end never runs, as after a
- * crash.
+ * An executor that runs its tasks on the test thread, on demand and in random order. Tasks still queued at the end
+ * never run, as after a crash.
  */
 public final class SteppedThreads extends AbstractExecutorService {
     private final RandomGenerator random;

@@ -8,9 +8,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What a tree of files should be, in its plainest form. Each operation answers whether it is possible. */
+/** A minimal reference model of a file tree. Each operation returns whether it is allowed. */
 final class TreeModel {
-    /** @param data names of the chunks, in their order */
+    /**
+     * A file or directory.
+     *
+     * @param data the chunk keys, in order
+     */
     record Node(boolean isDirectory, List<Long> data) {}
 
     final TreeMap<EntryPath, Node> nodes = new TreeMap<>();
@@ -61,7 +65,7 @@ final class TreeModel {
         return true;
     }
 
-    /** Everything below a path. */
+    /** Returns all descendants of a path. */
     Set<EntryPath> below(EntryPath directory) {
         Set<EntryPath> below = new TreeSet<>();
         for (EntryPath path : nodes.keySet()) {

@@ -11,13 +11,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Which addresses of remote storages a server may connect to. Prevents server-side request forgery: a user who may
- * name a storage must not make the server connect to its internal network.
+ * Determines which remote storage addresses a server may connect to. Prevents server-side request forgery: a user who
+ * can define a storage must not be able to make the server connect to its internal network.
  */
 public enum EndpointPolicy {
-    /** For storages that operators have configured: also addresses of this machine and of private networks, where a MinIO may be. */
+    /**
+     * For operator-configured storage. Also allows loopback and private network addresses, where MinIO may be running.
+     */
     CONFIGURED,
-    /** For command line programs, which run with the permissions of their user. */
+    /** For command-line tools, which run with their user's permissions. */
     ANY;
 
     private static final String REMEDY = "to allow it, start weed server with -volume.allowUntrustedRemoteEndpoints, or weed filer with" + " -allowUntrustedRemoteEndpoints";
@@ -27,7 +29,8 @@ public enum EndpointPolicy {
             .map(Network::of).toList();
 
     /**
-     * Networks that are not a part of the public Internet. Source: https://www.iana.org/assignments/iana-ipv4-special-registry and
+     * Networks that are not part of the public Internet. Source:
+     * https://www.iana.org/assignments/iana-ipv4-special-registry and
      * https://www.iana.org/assignments/iana-ipv6-special-registry, and the multicast networks.
      */
     private static final List<Network> SPECIAL = Stream.of(
@@ -36,11 +39,15 @@ public enum EndpointPolicy {
             "198.51.100.0/24", "203.0.113.0/24", "224.0.0.0/4", "240.0.0.0/4",
             "::/96", "::ffff:0:0:0/96", "64:ff9b:1::/48", "100::/64", "100:0:0:1::/64", "2001::/23", "2001:db8::/32", "2620:4f:8000::/48",
             "3fff::/20", "5f00::/16", "fc00::/7", "fe80::/10", "fec0::/10", "ff00::/8").map(Network::of).toList();
-    /** These addresses stand for one of IPv4, which begins at the byte that is given. */
+    /** Networks whose addresses embed an IPv4 address, mapped to the byte offset at which it starts. */
     private static final Map<Network, Integer> TRANSLATED = Map.of(Network.of("64:ff9b::/96"), 12, Network.of("2002::/16"), 2);
     private static final int IPV4_BYTES = 4;
 
-    /** @param bits that all addresses of the network have in common */
+    /**
+     * An IP network.
+     *
+     * @param bits the prefix length
+     */
     private record Network(BigInteger start, int bytes, int bits) {
         static Network of(String text) {
             int slash = text.indexOf('/');
@@ -59,22 +66,26 @@ public enum EndpointPolicy {
     }
 
     /**
-     * Checks the address that the host has now, and each that it will have in this process.
+     * Checks the host's current address, and every address it later resolves to in this process.
      *
-     * @throws IOException if the address must not be reached; the message names the flag that allows it
+     * @throws IOException if the address is not allowed; the message names the flag that allows it
      */
     public void check(URI endpoint) throws IOException {
         check(endpoint, REMEDY);
     }
 
-    /** The same for other programs than storages. @param remedy what to do about an address that is refused, for people */
+    /**
+     * Like {@link #check(URI)}, but for endpoints other than storage.
+     *
+     * @param remedy user-facing advice for a rejected address
+     */
     public void check(URI endpoint, String remedy) throws IOException {
         String host = endpoint.getHost();
         boolean isHttp = "http".equals(endpoint.getScheme()) || "https".equals(endpoint.getScheme());
         if (host == null || !isHttp) throw new IOException("endpoint must look like https://host:port, got " + endpoint);
         if (this == ANY) return;
         requireExpected(endpoint, host, remedy);
-        // From here on the host gets no other address that is refused. What was known before is checked once more.
+        // From now on the host cannot resolve to a disallowed address. Recheck any address that was cached before.
         StorageHosts.add(host);
         requireExpected(endpoint, host, remedy);
     }
@@ -94,7 +105,7 @@ public enum EndpointPolicy {
         }
     }
 
-    /** Whether a storage may have this address. */
+    /** Returns whether a storage may use this address. */
     static boolean isExpected(InetAddress address) {
         byte[] bytes = address.getAddress();
         return PRIVATE.stream().anyMatch(network -> network.contains(bytes)) || !isSpecial(bytes);

@@ -6,8 +6,8 @@ import java.io.InputStream;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Uploads an object, and tells a content that cannot be read from a storage that does not answer. The clients of storages report both
- * alike, and then one damaged file looks as if the whole storage was away.
+ * Uploads an object, distinguishing unreadable content from an unresponsive storage. Storage clients report both the
+ * same way, which would make one corrupt file look like an outage of the whole storage.
  */
 public final class ObjectUpload {
     private final AtomicReference<IOException> unreadable = new AtomicReference<>();
@@ -17,8 +17,8 @@ public final class ObjectUpload {
     /**
      * Stores or replaces an object.
      *
-     * @param mime empty if it is not known
-     * @throws IOException what reading the content has thrown, if that was the reason; else what the storage said
+     * @param mime empty if unknown
+     * @throws IOException the content read error if that was the cause, otherwise the storage's error
      */
     public static RemoteObject put(
             RemoteStorage storage, String bucket, String key, RemoteStorage.Content content, long bytes, String mime) throws IOException {
@@ -32,7 +32,7 @@ public final class ObjectUpload {
     }
 
     private InputStream open(RemoteStorage.Content content, long offset, long length) throws IOException {
-        // The client tries again.
+        // The client may be retrying, so clear any earlier error.
         unreadable.set(null);
         try {
             return new Watched(content.open(offset, length));
@@ -67,7 +67,10 @@ public final class ObjectUpload {
             }
         }
 
-        /** A client that has lost its storage may close the content while it is read. */
+        /**
+         * Records a read failure, unless the stream is closed. A client that has lost its connection may close the
+         * content mid-read.
+         */
         private IOException noted(IOException failed) {
             if (!isClosed) unreadable.set(failed);
             return failed;

@@ -12,33 +12,33 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Mapping of mounted directories of a filer to buckets of remote storages, and of files to objects. Pure.
+ * Maps a filer's mounted directories to remote storage buckets, and files to objects. Immutable.
  *
  * <p>Source: docs/protocol/filer.md, Remote storage.
  */
 public final class RemoteMounts {
-    /** The directory of the filer with the definitions of storages, {@code <name>.conf}, and the file below. */
+    /** The filer directory that holds the storage definitions ({@code <name>.conf}) and the mapping file. */
     public static final String DIRECTORY = "/etc/remote";
-    /** The file with the mounts, a {@link RemoteStorageMapping}. */
+    /** The file that lists the mounts, as a {@link RemoteStorageMapping}. */
     public static final String MAPPING = "mount.mapping";
     public static final String CONFIGURATION_SUFFIX = ".conf";
     /**
-     * The extended attribute with bucket and key of a file's object, as {@code bucket/key}. It allows to read a file
-     * after it was renamed. Files that were created by programs of SeaweedFS do not have it; then the key follows
-     * from the path.
+     * The extended attribute that holds the bucket and key of a file's object, as {@code bucket/key}. It keeps a file
+     * readable after a rename. Files created by SeaweedFS tools lack it, in which case the key is derived from the
+     * path.
      */
     public static final String OBJECT_ATTRIBUTE = "kelp.remote-object";
 
-    /** Signature of changes that were made by a sync from the remote storage. They are not written back. */
+    /** Signature of changes made by a sync from remote storage, which are not written back. */
     public static final int SIGNATURE = 0x6b656c70;
 
     /**
-     * Location of an object.
+     * The location of an object.
      *
-     * @param storage name of the storage's definition
+     * @param storage the name of the storage definition
      */
     public record Location(String storage, String bucket, String key) {
-        /** The value of {@link RemoteMounts#OBJECT_ATTRIBUTE}. */
+        /** Returns the value for {@link RemoteMounts#OBJECT_ATTRIBUTE}. */
         public String attribute() {
             return bucket + "/" + key;
         }
@@ -50,12 +50,12 @@ public final class RemoteMounts {
         this.byDirectory = new TreeMap<>(mapping.getMappingsMap());
     }
 
-    /** All mounts by their directories, sorted. */
+    /** Returns all mounts, sorted by directory. */
     public Map<String, RemoteStorageLocation> all() {
         return new TreeMap<>(byDirectory);
     }
 
-    /** The mounted directory at or above a path; of several the lowest. */
+    /** Returns the nearest mounted directory at or above a path. */
     public Optional<String> directoryOf(String path) {
         for (String at = path; !at.isEmpty(); at = at.substring(0, at.lastIndexOf('/'))) {
             if (byDirectory.containsKey(at)) return Optional.of(at);
@@ -63,7 +63,7 @@ public final class RemoteMounts {
         return Optional.empty();
     }
 
-    /** Location of the object of a path; empty if the path is not in a mounted directory. */
+    /** Returns the location of a path's object, or empty if the path is not in a mounted directory. */
     public Optional<Location> locate(String path) {
         return directoryOf(path).map(directory -> {
             RemoteStorageLocation mount = Objects.requireNonNull(byDirectory.get(directory));
@@ -73,7 +73,7 @@ public final class RemoteMounts {
         });
     }
 
-    /** The paths at which an object is mounted. */
+    /** Returns the paths at which an object is mounted. */
     public List<String> pathsOf(Location object) {
         List<String> paths = new ArrayList<>();
         byDirectory.forEach((directory, mount) -> {
@@ -84,7 +84,7 @@ public final class RemoteMounts {
         return paths;
     }
 
-    /** Prefix of the keys of a mount: empty, or a path with a slash at its end. */
+    /** Returns a mount's key prefix: either empty or a path with a trailing slash. */
     public static String prefix(RemoteStorageLocation mount) {
         String path = mount.getPath();
         while (path.startsWith("/")) path = path.substring(1);
@@ -92,7 +92,7 @@ public final class RemoteMounts {
         return path.isEmpty() ? "" : path + "/";
     }
 
-    /** Location of the object of a file, also after the file was renamed. */
+    /** Returns the location of a file's object, even if the file was renamed. */
     public Optional<Location> locate(String path, Entry file) {
         String known = file.getExtendedMap().containsKey(OBJECT_ATTRIBUTE)
                 ? file.getExtendedMap().get(OBJECT_ATTRIBUTE).toStringUtf8() : "";
@@ -102,8 +102,8 @@ public final class RemoteMounts {
     }
 
     /**
-     * Whether a file has another content than its object, which was not written back. Users set the time of a file, also to an earlier
-     * one; so the time at which its data was stored counts, too.
+     * Returns whether a file has local changes that have not been written back to its object. Users can set a file's
+     * time, even to an earlier one, so the time its data was stored is checked too.
      */
     public static boolean isChangedHere(Entry file) {
         RemoteEntry known = file.getRemoteEntry();

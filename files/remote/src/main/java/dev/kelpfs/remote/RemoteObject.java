@@ -1,10 +1,10 @@
 package dev.kelpfs.remote;
 
 /**
- * One object.
+ * An object in remote storage.
  *
- * @param key in its bucket, without a slash before it
- * @param modifiedEpochSeconds as the storage tells it
- * @param etag without quotes
+ * @param key its key in the bucket, without a leading slash
+ * @param modifiedEpochSeconds the modification time reported by the storage
+ * @param etag the unquoted ETag
  */
 public record RemoteObject(String key, long bytes, long modifiedEpochSeconds, String etag) {}

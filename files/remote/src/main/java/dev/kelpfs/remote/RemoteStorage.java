@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A storage with buckets. Requests are repeated a few times if the storage does not answer or is busy. Safe for all threads; every call
- * blocks, for a bounded time. Failures are {@link IOException}s that name bucket and key, and never a credential.
+ * A remote object storage with buckets. Requests are retried a few times if the storage is unresponsive or busy.
+ * Thread-safe; every call blocks for a bounded time. Failures are {@link IOException}s that identify the bucket and key
+ * but never include credentials.
  */
 public interface RemoteStorage extends AutoCloseable {
-    /** Takes one object of a listing. */
+    /** Receives one object from a listing. */
     @FunctionalInterface
     interface ObjectVisitor {
         void visit(RemoteObject object) throws IOException;
@@ -24,33 +25,41 @@ public interface RemoteStorage extends AutoCloseable {
 
     List<String> buckets() throws IOException;
 
-    /** Makes a bucket. Does nothing if it is there already and belongs to the same account. */
+    /** Creates a bucket. Does nothing if it already exists and belongs to the same account. */
     void makeBucket(String name) throws IOException;
 
-    /** Whether a bucket has no objects. */
+    /** Returns whether a bucket has no objects. */
     boolean isEmpty(String bucket) throws IOException;
 
-    /** Visits all objects whose keys begin with a prefix, in the order of their keys; a page of them is in memory. */
+    /** Visits all objects whose keys start with a prefix, in key order, holding one page in memory at a time. */
     void list(String bucket, String prefix, ObjectVisitor visitor) throws IOException;
 
     Optional<RemoteObject> find(String bucket, String key) throws IOException;
 
     /**
-     * Opens a part of an object.
+     * Opens a byte range of an object.
      *
-     * @param etag of the object; a newer one is not read
+     * @param etag the expected ETag; a newer object is not read
      * @param length at least 1
      * @throws IOException also if the object was replaced or deleted
      */
     InputStream open(String bucket, String key, String etag, long offset, long length) throws IOException;
 
-    /** Stores or replaces an object. @param mime empty if it is not known */
+    /**
+     * Stores or replaces an object.
+     *
+     * @param mime empty if unknown
+     */
     RemoteObject put(String bucket, String key, Content content, long bytes, String mime) throws IOException;
 
-    /** Copies an object within the storage. @return the copy; empty if there is no such object */
+    /**
+     * Copies an object within the storage.
+     *
+     * @return the copy, or empty if the source does not exist
+     */
     Optional<RemoteObject> copy(String bucket, String fromKey, String toKey) throws IOException;
 
-    /** Deletes an object, if there is one. */
+    /** Deletes an object if it exists. */
     void delete(String bucket, String key) throws IOException;
 
     @Override

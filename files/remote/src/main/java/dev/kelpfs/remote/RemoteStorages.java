@@ -6,19 +6,19 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.Set;
 
-/** Opens storages by their definitions. */
+/** Opens remote storage backends from their definitions. */
 public final class RemoteStorages {
-    /** Their client libraries are loaded with the first storage of the type. */
+    /** The supported types. Each client library is loaded when its type is first used. */
     private static final Set<String> TYPES = Set.of(
             "s3", "b2", "aliyun", "tencent", "baidu", "wasabi", "filebase", "storj", "contabo", "azure", "gcs");
 
     private RemoteStorages() {}
 
     /**
-     * Opens a storage. Nothing is sent before the first request.
+     * Opens a storage. Nothing is sent until the first request.
      *
-     * @param endpoints says which addresses may be reached
-     * @throws IOException if the definition is incomplete, of a type that is not built, or its address must not be reached
+     * @param endpoints determines which addresses may be accessed
+     * @throws IOException if the definition is incomplete, its type is unsupported, or its address is not allowed
      */
     public static RemoteStorage open(RemoteConf definition, EndpointPolicy endpoints) throws IOException {
         String type = definition.getType().isEmpty() ? "s3" : definition.getType().toLowerCase(Locale.ROOT);
@@ -29,7 +29,10 @@ public final class RemoteStorages {
                 .open(definition, endpoints);
     }
 
-    /** Whether a failure of a storage concerns all objects: it does not answer, is overloaded, or refuses the credentials. */
+    /**
+     * Returns whether a failure affects all objects, because the storage is unresponsive, is overloaded, or rejects the
+     * credentials.
+     */
     public static boolean isOutage(IOException failure) {
         return failure instanceof StorageUnavailableException;
     }

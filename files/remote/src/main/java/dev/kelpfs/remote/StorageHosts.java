@@ -13,12 +13,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Keeps the hosts of remote storages out of networks where no storage is expected, in the whole process. The owner of a name can change its
- * address after {@link EndpointPolicy#check}. So each response of the name service is checked, also the one for a connection. Java finds
- * this class by {@link java.util.ServiceLoader} and asks it for every name. Safe for all threads.
+ * Prevents remote storage hosts from resolving to disallowed networks, process-wide. A domain's owner can change its
+ * address after {@link EndpointPolicy#check} (DNS rebinding), so every DNS response is checked, including the one used
+ * to connect. The JDK loads this class through {@link java.util.ServiceLoader} and uses it for every lookup.
+ * Thread-safe.
  */
 public final class StorageHosts extends InetAddressResolverProvider {
-    /** The least recently checked are forgotten; a check comes before each request. */
+    /** The least recently checked hosts are evicted, which is safe because every request is preceded by a check. */
     private static final int MOST_NAMES = 10_000;
     private static final Set<String> NAMES = Collections.newSetFromMap(Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
@@ -29,7 +30,7 @@ public final class StorageHosts extends InetAddressResolverProvider {
         }
     }));
 
-    /** From now on, the name has addresses that are expected, or none. */
+    /** Registers a host, so that from now on it resolves only to allowed addresses or not at all. */
     static void add(String host) {
         NAMES.add(host.toLowerCase(Locale.ROOT));
     }

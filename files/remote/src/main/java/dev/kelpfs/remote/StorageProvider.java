@@ -4,13 +4,13 @@ import dev.kelpfs.wire.remote.RemoteConf;
 import java.io.IOException;
 
 /**
- * Opens storages whose client library is apart from the program. Found by {@link java.util.ServiceLoader}, so it has a public
- * constructor without parameters.
+ * Opens storage backends whose client library is packaged separately. Loaded by {@link java.util.ServiceLoader}, so
+ * implementations need a public no-argument constructor.
  */
 public interface StorageProvider {
-    /** Whether it opens storages whose definitions have a type such as {@code azure}. */
+    /** Returns whether this provider handles the given storage type, such as {@code azure}. */
     boolean opens(String type);
 
-    /** As {@link RemoteStorages#open} does it, for definitions of such a type. */
+    /** Opens a storage of a supported type; see {@link RemoteStorages#open}. */
     RemoteStorage open(RemoteConf definition, EndpointPolicy endpoints) throws IOException;
 }

@@ -2,24 +2,32 @@ package dev.kelpfs.remote;
 
 import java.io.IOException;
 
-/** A storage does not answer, is overloaded, or refuses the credentials: that concerns all its objects. */
+/**
+ * Thrown when a failure affects all objects in a storage: it is unresponsive, is overloaded, or rejects the
+ * credentials.
+ */
 public final class StorageUnavailableException extends IOException {
     private static final long serialVersionUID = 1L;
 
     private final boolean isRefusal;
 
-    /** For a storage that does not answer, or is overloaded. */
+    /** Creates the exception for an unresponsive or overloaded storage. */
     public StorageUnavailableException(String message, Throwable cause) {
         this(message, cause, false);
     }
 
-    /** @param isRefusal whether it has answered, and will say the same until somebody changes a key or makes a bucket */
+    /**
+     * Creates the exception.
+     *
+     * @param isRejection whether the storage responded and will keep rejecting requests until an operator changes a key
+     *     or creates a bucket
+     */
     public StorageUnavailableException(String message, Throwable cause, boolean isRefusal) {
         super(message, cause);
         this.isRefusal = isRefusal;
     }
 
-    /** Whether somebody has to change something, because waiting does not help. */
+    /** Returns whether operator action is required, because waiting will not help. */
     public boolean isRefusal() {
         return isRefusal;
     }

@@ -17,7 +17,7 @@ class StorageHostsTest {
 
     private String address = "93.184.216.34";
 
-    /** A name service with one address for all names. */
+    /** A resolver that maps every name to the same address. */
     private final InetAddressResolver system = new InetAddressResolver() {
         @Override
         public Stream<InetAddress> lookupByName(String host, LookupPolicy policy) throws UnknownHostException {

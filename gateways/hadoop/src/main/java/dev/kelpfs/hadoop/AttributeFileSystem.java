@@ -27,12 +27,12 @@ import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.security.UserGroupInformation;
 import org.jspecify.annotations.Nullable;
 
-/** Base of the file system: address, settings, and reading and changing of file attributes. */
+/** Base class of the file system, covering its address, settings and file attributes. */
 abstract class AttributeFileSystem extends FileSystem {
-    /** Scheme of the URIs of this file system. */
+    /** The URI scheme of this file system. */
     public static final String SCHEME = "seaweedfs";
 
-    /** Prefix of the extended attributes in an entry; FUSE mounts use the same keys. */
+    /** Prefix of extended attributes in an entry. FUSE mounts use the same keys. */
     private static final String XATTR_PREFIX = "xattr-";
     private static final long BLOCK_BYTES = 128 << 20;
 
@@ -48,7 +48,11 @@ abstract class AttributeFileSystem extends FileSystem {
         return SCHEME;
     }
 
-    /** @throws IOException if a setting is invalid; the filer is not contacted before the first call */
+    /**
+     * Initializes the file system. The filer is not contacted until the first call.
+     *
+     * @throws IOException if a setting is invalid
+     */
     @Override
     public void initialize(URI name, Configuration configuration) throws IOException {
         super.initialize(name, configuration);
@@ -82,7 +86,10 @@ abstract class AttributeFileSystem extends FileSystem {
         workingDirectory = makeQualified(directory);
     }
 
-    /** Programs use it as the size of a split. Files are not stored in blocks of this size. */
+    /**
+     * Returns the block size, which applications use as the split size. Files are not actually stored in blocks of this
+     * size.
+     */
     @Override
     @Deprecated
     public long getDefaultBlockSize() {
@@ -156,7 +163,7 @@ abstract class AttributeFileSystem extends FileSystem {
         });
     }
 
-    /** Space of the whole cluster. */
+    /** Returns the capacity and usage of the whole cluster. */
     @Override
     public FsStatus getStatus(@Nullable Path path) throws IOException {
         statistics.incrementReadOps(1);
@@ -175,12 +182,12 @@ abstract class AttributeFileSystem extends FileSystem {
         };
     }
 
-    /** Whether programs want checksums that can be compared between file systems. */
+    /** Returns whether applications have requested checksums that are comparable across file systems. */
     final boolean hasChecksums() {
         return getConf().get("dfs.checksum.combine.mode", "").equalsIgnoreCase("COMPOSITE_CRC");
     }
 
-    /** Changes an existing entry atomically. */
+    /** Atomically modifies an existing entry. */
     final Entry edit(Path path, FileEdits.Edit edit) throws IOException {
         statistics.incrementWriteOps(1);
         return filer().edits().edit(text(path), edit);
@@ -191,7 +198,7 @@ abstract class AttributeFileSystem extends FileSystem {
         return connected;
     }
 
-    /** The path at the filer. */
+    /** Returns the filer path for a Hadoop path. */
     final String text(Path path) {
         checkPath(path);
         return makeQualified(path).toUri().getPath();
@@ -209,7 +216,7 @@ abstract class AttributeFileSystem extends FileSystem {
         return EntryAttributes.status(entry, path, blockBytes);
     }
 
-    /** A new directory, or a new file without content. */
+    /** Builds the entry for a new directory or empty file. */
     final Entry created(String path, boolean directory, FsPermission permission) {
         return EntryAttributes.created(nameOf(path), directory, permission.applyUMask(FsPermission.getUMask(getConf())), user, group);
     }
@@ -218,7 +225,7 @@ abstract class AttributeFileSystem extends FileSystem {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
-    /** Throws the exception that Hadoop programs expect if the filer refused the request. */
+    /** Throws the exception that Hadoop applications expect if the filer rejected the request. */
     static void require(EntryOutcome outcome, Path path) throws IOException {
         String reason = path + ": " + outcome.getReason();
         switch (outcome.getRefusal()) {

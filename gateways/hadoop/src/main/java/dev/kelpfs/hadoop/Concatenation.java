@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Moves the content of files to the end of another one and deletes them, in one step. No data is copied. */
+/** Atomically appends files to another file and deletes them. No data is copied. */
 final class Concatenation {
     private final FileEdits edits;
     private final FilerClient client;
@@ -18,10 +18,11 @@ final class Concatenation {
     private final List<Part> parts = new ArrayList<>();
 
     /**
-     * A file that is added.
+     * A file to append.
      *
-     * @param chunks its data, also that which manifests list: offsets in a manifest count from the beginning of its file
-     * @param manifests not needed any more afterwards
+     * @param chunks its data chunks, with manifests expanded because their offsets are relative to the start of their
+     *     file
+     * @param manifests its manifests, which are no longer needed afterwards
      */
     private record Part(String path, Entry file, List<FileChunk> chunks, List<FileChunk> manifests) {}
 
@@ -32,9 +33,11 @@ final class Concatenation {
     }
 
     /**
-     * All files must be in one directory, as on HDFS: data stays in the collection of its bucket, which is deleted with the bucket.
+     * Concatenates files. As on HDFS, they must all be in one directory, because data stays in its bucket's collection,
+     * which is deleted with the bucket.
      *
-     * @throws IOException if a file is missing, open, a directory, elsewhere or named twice; nothing is changed then
+     * @throws IOException if a file is missing, open, a directory, in another directory or listed twice, in which case
+     *     nothing is changed
      */
     static void run(FileEdits edits, FilerClient client, String target, List<String> sources) throws IOException {
         Set<String> all = new HashSet<>(sources);
@@ -81,7 +84,7 @@ final class Concatenation {
         if (!unneeded.isEmpty()) client.data().discard(unneeded);
     }
 
-    /** Data that a file takes over must not be deleted by somebody else later. */
+    /** Checks that the data being taken over cannot later be deleted through another name or by expiry. */
     private static void requireOwnData(String path, Entry file, Entry whole) throws IOException {
         if (!file.getHardLinkId().isEmpty()) throw new IOException(path + " is a hard link, so its data is shared with other names");
         if (file.getAttributes().getTtlSec() != whole.getAttributes().getTtlSec()) {

@@ -7,12 +7,12 @@ import java.net.URI;
 import org.apache.hadoop.conf.Configuration;
 
 /**
- * The settings of a connection. File systems with equal settings share one connection.
+ * Connection settings. File systems with equal settings share one connection.
  *
- * @param filer address of the filer
- * @param replication of new data, such as {@code 001}; empty for the default of the filer
- * @param chunkBytes files are cut into pieces of this size
- * @param access how the data of files is reached
+ * @param filer the filer's address
+ * @param replication the replication for new data, such as {@code 001}; empty for the filer's default
+ * @param chunkBytes the chunk size for new files
+ * @param access how file data is accessed
  */
 record ConnectionSettings(ServerAddress filer, String replication, int chunkBytes, DataAccess access) {
     static final int DEFAULT_PORT = 8888;
@@ -22,7 +22,9 @@ record ConnectionSettings(ServerAddress filer, String replication, int chunkByte
     private static final int MAX_CHUNK_BYTES = 64 << 20;
 
     /**
-     * @param uri has the address of the filer; without a host, the address in the configuration is used
+     * Reads the settings.
+     *
+     * @param uri contains the filer's address; if it has no host, the configured address is used
      * @throws IOException if a setting is invalid
      */
     static ConnectionSettings of(URI uri, Configuration configuration) throws IOException {

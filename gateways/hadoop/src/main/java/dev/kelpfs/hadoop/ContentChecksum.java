@@ -7,15 +7,22 @@ import org.apache.hadoop.fs.CompositeCrcFileChecksum;
 import org.apache.hadoop.fs.FileChecksum;
 import org.apache.hadoop.util.DataChecksum;
 
-/** The checksum that HDFS calls COMPOSITE-CRC32C: a CRC-32C of the content, however it is stored. Source: RFC 3720, Appendix B.4. */
+/**
+ * The checksum that HDFS calls COMPOSITE-CRC32C: a CRC-32C of the content, independent of how it is stored. Source: RFC
+ * 3720, Appendix B.4.
+ */
 final class ContentChecksum {
     private static final int BUFFER_BYTES = 256 << 10;
-    /** Part of the name that HDFS gives a checksum; not used in its computation. */
+    /** Appears in the name that HDFS gives a checksum, but does not affect its value. */
     private static final int BYTES_PER_CRC = 512;
 
     private ContentChecksum() {}
 
-    /** @param most number of bytes; a shorter stream is read to its end */
+    /**
+     * Computes the checksum of a stream.
+     *
+     * @param maxBytes the number of bytes to read; a shorter stream is read to its end
+     */
     static FileChecksum of(InputStream in, long most) throws IOException {
         CRC32C sum = new CRC32C();
         byte[] buffer = new byte[BUFFER_BYTES];

@@ -10,9 +10,9 @@ import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.permission.FsPermission;
 import org.jspecify.annotations.Nullable;
 
-/** Translates the attributes of entries from and to Hadoop's. Pure functions. Source: docs/protocol/filer.md, Entries, File mode. */
+/** Converts between entry attributes and Hadoop's. Stateless. Source: docs/protocol/filer.md, Entries, File mode. */
 final class EntryAttributes {
-    /** Extended attribute with the id of the only writer of an open file. */
+    /** Extended attribute that holds the id of an open file's exclusive writer. */
     static final String WRITER_KEY = "Kelp-Writer";
 
     private static final int PERMISSIONS = 0777;
@@ -21,7 +21,11 @@ final class EntryAttributes {
 
     private EntryAttributes() {}
 
-    /** @param path with scheme and authority */
+    /**
+     * Converts an entry into a file status.
+     *
+     * @param path the fully qualified path, with scheme and authority
+     */
     static FileStatus status(Entry entry, Path path, long blockBytes) {
         FuseAttributes attributes = entry.getAttributes();
         boolean directory = EntryMode.isDirectory(entry);
@@ -33,14 +37,14 @@ final class EntryAttributes {
                 permission(attributes.getFileMode()), owner, group, path, directory ? "" : etag(entry));
     }
 
-    /** Every change of the content brings a chunk with an id of its own, or another size. */
+    /** Derives an ETag from the last chunk's id and the file size, since every content change alters one of them. */
     private static String etag(Entry file) {
         int chunks = file.getChunksCount();
         if (chunks == 0) return EntryContent.etag(file).orElse("");
         return file.getChunks(chunks - 1).getFileId() + "-" + EntryContent.size(file);
     }
 
-    /** A directory or an empty file. The filer sets its times. */
+    /** Builds the entry for a directory or empty file. The filer sets its timestamps. */
     static Entry created(String name, boolean directory, FsPermission permission, String owner, String group) {
         return Entry.newBuilder().setName(name).setIsDirectory(directory)
                 .setAttributes(FuseAttributes.newBuilder()
@@ -48,7 +52,7 @@ final class EntryAttributes {
                 .build();
     }
 
-    /** The entry of a file that is opened for writing by one writer. */
+    /** Returns the entry marked as open for writing by the given exclusive writer. */
     static Entry openedBy(ByteString writer, Entry file) {
         return file.toBuilder().putExtended(WRITER_KEY, writer).build();
     }
@@ -58,7 +62,7 @@ final class EntryAttributes {
         return with(entry, entry.getAttributes().toBuilder().setFileMode(mode(permission, rest)));
     }
 
-    /** Null leaves an owner or group as it is. */
+    /** Returns the entry with a new owner and group. Null leaves a value unchanged. */
     static Entry withOwner(Entry entry, @Nullable String owner, @Nullable String group) {
         FuseAttributes.Builder attributes = entry.getAttributes().toBuilder();
         if (owner != null) attributes.setUserName(owner);
@@ -66,7 +70,7 @@ final class EntryAttributes {
         return with(entry, attributes);
     }
 
-    /** Milliseconds since 1970; -1 leaves a time as it is. */
+    /** Returns the entry with new timestamps, in milliseconds since the epoch. -1 leaves a timestamp unchanged. */
     static Entry withTimes(Entry entry, long modifiedMillis, long accessedMillis) {
         FuseAttributes.Builder attributes = entry.getAttributes().toBuilder();
         if (modifiedMillis >= 0) attributes.setMtime(modifiedMillis / MILLIS_PER_SECOND).setMtimeNs(nanos(modifiedMillis));
@@ -74,7 +78,7 @@ final class EntryAttributes {
         return with(entry, attributes);
     }
 
-    /** A file whose content was changed. */
+    /** Returns the entry updated for a content change. */
     static Entry resized(Entry file, long bytes, long nowMillis) {
         return withTimes(with(file, file.getAttributes().toBuilder().setFileSize(bytes).clearMd5()), nowMillis, -1);
     }

@@ -7,13 +7,13 @@ import org.apache.hadoop.fs.LocatedFileStatus;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.permission.FsPermission;
 
-/** The status of an entry. Its ETag changes with the content of a file; renaming keeps it. */
+/** The status of an entry. Its ETag changes with the file's content and is preserved by renames. */
 final class EntryStatus extends FileStatus implements EtagSource {
     private static final long serialVersionUID = 1L;
 
     private final String etag;
 
-    /** A file, or a directory without blocks. */
+    /** Creates the status of a file or directory. Directories have no blocks. */
     EntryStatus(
             long bytes, boolean isDirectory, long blockBytes, long modifiedMillis, long accessedMillis, FsPermission permission,
             String owner, String group, Path path, String etag) {
@@ -27,7 +27,7 @@ final class EntryStatus extends FileStatus implements EtagSource {
         return etag;
     }
 
-    /** The same with the locations of its blocks. */
+    /** An entry status with block locations. */
     static final class Located extends LocatedFileStatus implements EtagSource {
         private static final long serialVersionUID = 1L;
 

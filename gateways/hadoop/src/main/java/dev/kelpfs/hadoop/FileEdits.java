@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Changes files and directories that exist. Every change is one step for everybody else. Safe for all threads. */
+/** Modifies existing files and directories. Every change appears atomic to other clients. Thread-safe. */
 final class FileEdits {
     private static final int MAX_ATTEMPTS = 20;
 
@@ -36,10 +36,10 @@ final class FileEdits {
     }
 
     /**
-     * Changes an entry. It is locked meanwhile, so the edit must not wait for anything.
+     * Modifies an entry. The entry is locked during the edit, so the edit must not block.
      *
-     * @return the entry as it is now
-     * @throws FileNotFoundException if there is none
+     * @return the resulting entry
+     * @throws FileNotFoundException if the entry does not exist
      */
     Entry edit(String path, Edit edit) throws IOException {
         if (path.equals("/")) throw new IOException("cannot change the attributes of /");
@@ -51,7 +51,10 @@ final class FileEdits {
         });
     }
 
-    /** The same for an edit that stores data: it is computed without a lock, and again if the entry was changed meanwhile. */
+    /**
+     * Like {@link #edit}, but for an edit that stores data. It runs without a lock and is retried if the entry was
+     * modified concurrently.
+     */
     private void rewrite(String path, Edit edit) throws IOException {
         for (int i = 0; i < MAX_ATTEMPTS; i++) {
             Entry current = edit(path, same -> same);
@@ -78,13 +81,17 @@ final class FileEdits {
         if (!stored.isEmpty()) client.data().discard(stored);
     }
 
-    /** Opens a file for a writer who adds data to its end; others are shut out. @return the file */
+    /**
+     * Opens a file for appending by an exclusive writer, fencing off any others.
+     *
+     * @return the file's entry
+     */
     Entry append(String path, ByteString writer) throws IOException {
         keepInChunks(path);
         return edit(path, current -> EntryAttributes.openedBy(writer, requireFile(current, path)));
     }
 
-    /** Stores content that is in the entry itself or only at a remote storage as chunks, because only then more chunks can be added. */
+    /** Converts inline or remote-only content into chunks, which is required before more chunks can be added. */
     void keepInChunks(String path) throws IOException {
         Entry file = filer.readable(path, requireFile(filer.find(path).orElseThrow(() -> missing(path)), path));
         if (file.getContent().isEmpty()) return;
@@ -92,12 +99,12 @@ final class FileEdits {
                 .addChunks(filer.store(path, current.getContent().toByteArray(), 0, true)).build());
     }
 
-    /** The time of changes. */
+    /** Returns the current time, for timestamping changes. */
     long nowMillis() {
         return clock.millis();
     }
 
-    /** Cuts a file off. If the new end is inside of a chunk, what remains of that is stored as a new one. */
+    /** Truncates a file. If the new end falls inside a chunk, the remainder of that chunk is stored as a new one. */
     void truncate(String path, long length) throws IOException {
         keepInChunks(path);
         rewrite(path, file -> {
@@ -116,7 +123,7 @@ final class FileEdits {
         });
     }
 
-    /** The chunks of a file. Manifests in which the new end lies are replaced by what they list. */
+    /** Returns a file's chunks, expanding any manifests that contain the new end. */
     private List<FileChunk> listed(Entry file, long end) throws IOException {
         List<FileChunk> chunks = new ArrayList<>(file.getChunksList());
         for (int i = 0; i < chunks.size(); ) {

@@ -44,8 +44,8 @@ import org.apache.hadoop.fs.FsStatus;
 import org.apache.hadoop.fs.PathIsNotEmptyDirectoryException;
 
 /**
- * The connection to a filer. All file systems of the JVM with the same settings share one, because Hadoop makes a file system for
- * each use in some places and closes none of them; it lives as long as the JVM. Safe for all threads.
+ * A connection to a filer, which lives as long as the JVM. All file systems with the same settings share one, because
+ * in some places Hadoop creates a file system per use and never closes it. Thread-safe.
  */
 final class Filer {
     private static final Map<ConnectionSettings, Filer> SHARED = new ConcurrentHashMap<>();
@@ -80,7 +80,11 @@ final class Filer {
         return thread;
     }
 
-    /** Returns a client without contacting the filer. @throws IOException if {@code security.toml} cannot be used */
+    /**
+     * Returns a shared connection without contacting the filer.
+     *
+     * @throws IOException if {@code security.toml} is unusable
+     */
     static Filer connect(ConnectionSettings settings) throws IOException {
         Filer known = SHARED.get(settings);
         if (known != null) return known;
@@ -92,7 +96,7 @@ final class Filer {
         return settings.chunkBytes();
     }
 
-    /** Runs reads in the background, {@value #MAX_READS} at the same time. */
+    /** Returns the executor for background reads, which runs up to {@value #MAX_READS} concurrently. */
     Executor reads() {
         return reads;
     }
@@ -101,7 +105,11 @@ final class Filer {
         return client.find(path);
     }
 
-    /** A page of a directory in the order of the names. @param after the name before the first one */
+    /**
+     * Returns one page of a directory listing, sorted by name.
+     *
+     * @param after list only names after this one
+     */
     List<Entry> list(String directory, String after, int most) throws IOException {
         return client.list(directory, after, "", most);
     }
@@ -109,20 +117,30 @@ final class Filer {
     /**
      * Creates a file or directory.
      *
-     * @param exclusive refused if there is anything at that path; else a file is replaced
-     * @param needsDirectory refused if its directory is missing; else that is made
+     * @param exclusive whether to reject the request if anything exists at the path; otherwise an existing file is
+     *     replaced
+     * @param needsDirectory whether to reject the request if the parent is missing; otherwise it is created
      */
     EntryOutcome create(String path, Entry entry, boolean exclusive, boolean needsDirectory) throws IOException {
         return client.conditionally().create(ConditionalCreate.newBuilder().setNeedsDirectory(needsDirectory)
                 .setCreate(CreateEntryRequest.newBuilder().setDirectory(parent(path)).setEntry(entry).setOExcl(exclusive)).build());
     }
 
-    /** @param replaces a file or an empty directory */
+    /**
+     * Renames an entry.
+     *
+     * @param replaces whether to replace an existing file or empty directory
+     */
     EntryOutcome rename(String from, String to, boolean replaces) throws IOException {
         return client.conditionally().rename(ConditionalRename.newBuilder().setFrom(from).setTo(to).setReplaces(replaces).build());
     }
 
-    /** @return the outcome. @throws IOException also if the file does not belong to that writer any more */
+    /**
+     * Adds data to an open file.
+     *
+     * @return the outcome
+     * @throws IOException also if the writer no longer owns the file
+     */
     EntryOutcome write(ContentWrite request) throws IOException {
         EntryOutcome outcome = client.conditionally().write(request);
         if (outcome.getRefusal() == EntryRefusal.ENTRY_NOT_FOUND) {
@@ -132,19 +150,23 @@ final class Filer {
         return outcome;
     }
 
-    /** Deletes chunks that no file has. */
+    /** Deletes chunks that no file references. */
     void discard(Collection<FileChunk> chunks) throws IOException {
         client.data().discard(chunks);
     }
 
-    /** A piece for the filer to store. */
+    /** Builds a piece of content for the filer to store. */
     ContentPiece piece(byte[] content, long offset, boolean synced) {
         return ContentPiece.newBuilder().setContent(ByteString.copyFrom(content)).setOffset(offset).setSynced(synced)
                 .setModifiedTsNs(EpochNanos.now(clock))
                 .setReplication(settings.replication()).build();
     }
 
-    /** @return false if there was nothing */
+    /**
+     * Deletes an entry.
+     *
+     * @return false if it did not exist
+     */
     boolean delete(String path, boolean recursive) throws IOException {
         try {
             return client.delete(DeleteEntryRequest.newBuilder()
@@ -155,20 +177,21 @@ final class Filer {
         }
     }
 
-    /** Changes of what is there already. */
+    /** Returns the operations that modify existing entries. */
     FileEdits edits() {
         return edits;
     }
 
-    /** Moves the content of files to the end of another one. */
+    /** Moves the content of the source files to the end of the target. */
     void concat(String target, List<String> sources) throws IOException {
         Concatenation.run(edits, client, target, sources);
     }
 
     /**
-     * A file whose content can be read at the volume servers. If it is only at a remote storage, the filer fetches it first.
+     * Returns the file with its content readable from the volume servers. If it exists only in remote storage, the
+     * filer fetches it first.
      *
-     * @throws IOException if the S3 gateway has encrypted it: the keys are there
+     * @throws IOException if it was encrypted by the S3 gateway, which holds the keys
      */
     Entry readable(String path, Entry file) throws IOException {
         Entry there = client.withContent(path, file);
@@ -180,13 +203,13 @@ final class Filer {
         return there;
     }
 
-    /** Capacity and usage of the whole cluster. */
+    /** Returns the capacity and usage of the whole cluster. */
     FsStatus space() throws IOException {
         StatisticsResponse all = client.statistics();
         return new FsStatus(all.getTotalSize(), all.getUsedSize(), Math.max(0, all.getTotalSize() - all.getUsedSize()));
     }
 
-    /** A new unique writer id. */
+    /** Generates a unique writer id. */
     ByteString newWriter() {
         byte[] name = new byte[WRITER_BYTES];
         random.nextBytes(name);
@@ -197,12 +220,16 @@ final class Filer {
         return client.data().open(entry, offset, length);
     }
 
-    /** Stores bytes as one chunk. It is not yet part of a file. */
+    /** Stores bytes as one chunk, which is not yet part of any file. */
     FileChunk store(String path, byte[] content, long offset, boolean synced) throws IOException {
         return client.data().write(path, content, offset, placement, synced);
     }
 
-    /** The same, asynchronously. @param content must not change any more */
+    /**
+     * Like {@link #store}, but asynchronous.
+     *
+     * @param content must not be modified afterwards
+     */
     CompletableFuture<FileChunk> storeAsync(String path, byte[] content, long offset, boolean synced) {
         return CompletableFuture.supplyAsync(() -> {
             try {
@@ -213,7 +240,7 @@ final class Filer {
         }, uploads);
     }
 
-    /** Makes the data durable that volumes have got so far. */
+    /** Makes all data written to the given volumes so far durable. */
     void sync(String path, Collection<VolumeId> volumes) throws IOException {
         client.data().sync(path, volumes);
     }
@@ -227,7 +254,11 @@ final class Filer {
         }
     }
 
-    /** Copies a part of a file to new chunks. @param synced whether to wait for an fsync on all replicas */
+    /**
+     * Copies a byte range of a file into new chunks.
+     *
+     * @param synced whether to wait for an fsync on all replicas
+     */
     List<FileChunk> copy(String path, Entry file, long start, long end, boolean synced) throws IOException {
         List<FileChunk> chunks = new ArrayList<>();
         try (InputStream in = open(file, start, end - start)) {

@@ -4,20 +4,20 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Decides which part of the current block a flush stores. Storing only the new bytes would create one chunk for each
- * flush; storing the whole block again would write too much. So the new bytes are merged with earlier pieces that are
- * less than twice as long: the number of chunks in a block and the write amplification both grow only with the
- * logarithm of its size. Not thread-safe.
+ * Decides which part of the current block a flush stores. Storing only the new bytes would create one chunk per flush,
+ * while rewriting the whole block would write too much. The new bytes are therefore merged with earlier pieces that are
+ * less than twice as long, so that both the chunk count per block and the write amplification grow only logarithmically
+ * with the block size. Not thread-safe.
  */
 final class FlushedPieces {
-    /** Start offset of each stored piece, the last one on top. Pieces are contiguous. */
+    /** Start offsets of the stored pieces, with the last on top. Pieces are contiguous. */
     private final Deque<Integer> starts = new ArrayDeque<>();
     private int end;
 
     /**
-     * The block is flushed up to {@code newEnd}.
+     * Records a flush of the block up to {@code newEnd}.
      *
-     * @return offset from which the block must be stored
+     * @return the offset from which the block must be stored
      */
     int flush(int newEnd) {
         int start = end;
@@ -27,12 +27,12 @@ final class FlushedPieces {
         return start;
     }
 
-    /** Offset up to which the block is stored. */
+    /** Returns the offset up to which the block is stored. */
     int end() {
         return end;
     }
 
-    /** Begins a new block. */
+    /** Starts a new block. */
     void clear() {
         starts.clear();
         end = 0;

@@ -9,8 +9,8 @@ import org.apache.hadoop.fs.Options;
 import org.apache.hadoop.fs.Path;
 
 /**
- * The same file system for programs that use {@code FileContext}. Hadoop finds it by the setting
- * {@code fs.AbstractFileSystem.seaweedfs.impl}.
+ * The Kelp file system for applications that use {@code FileContext}. Hadoop finds it through the
+ * {@code fs.AbstractFileSystem.seaweedfs.impl} setting.
  */
 public class KelpAbstractFileSystem extends DelegateToFileSystem {
     /** Called by Hadoop. */
@@ -23,7 +23,7 @@ public class KelpAbstractFileSystem extends DelegateToFileSystem {
         return ConnectionSettings.DEFAULT_PORT;
     }
 
-    /** Atomic: if two programs rename to the same path, only one succeeds. */
+    /** Renames atomically: if two applications rename to the same path, only one succeeds. */
     @Override
     public void renameInternal(Path from, Path to, boolean overwrite) throws IOException {
         ((KelpFileSystem) fsImpl).rename(from, to, overwrite ? Options.Rename.OVERWRITE : Options.Rename.NONE);

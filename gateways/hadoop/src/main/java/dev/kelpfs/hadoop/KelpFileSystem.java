@@ -33,10 +33,10 @@ import org.apache.hadoop.util.functional.RemoteIterators;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file system {@code seaweedfs://host:port/}, where the port is that of the filer's HTTP. Behaves like HDFS;
- * guarantees beyond Hadoop's specification, and the differences, are in docs/hadoop.md.
+ * The {@code seaweedfs://host:port/} file system, where the port is the filer's HTTP port. Behaves like HDFS;
+ * docs/hadoop.md lists the differences and the guarantees beyond Hadoop's specification.
  *
- * <p>Safe for all threads once {@link #initialize} has returned. Cheap to create, because all instances share their connections.
+ * <p>Thread-safe once {@link #initialize} has returned. Cheap to create, because all instances share their connections.
  */
 public class KelpFileSystem extends AttributeFileSystem implements LeaseRecoverable {
     private static final int PAGE = 1000;
@@ -103,10 +103,10 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
     }
 
     /**
-     * Moves into {@code to} if that is a directory, as HDFS does.
+     * Renames an entry, moving it into {@code to} if that is a directory, as HDFS does.
      *
      * @return false if {@code from} does not exist, the new path is a file, or its parent does not exist
-     * @throws IOException for any other reason
+     * @throws IOException on any other failure
      */
     @Override
     public boolean rename(Path from, Path to) throws IOException {
@@ -134,7 +134,10 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
         };
     }
 
-    /** Atomic. With OVERWRITE, a file or an empty directory at the new path is replaced; else the new path must not exist. */
+    /**
+     * Renames atomically. With OVERWRITE, a file or empty directory at the new path is replaced; otherwise the new path
+     * must not exist.
+     */
     @Override
     @SuppressWarnings("deprecation")
     public void rename(Path from, Path to, Options.Rename... options) throws IOException {
@@ -157,7 +160,7 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
         if (!text.equals("/")) return filer().delete(text, recursive);
         FileStatus[] contents = listStatus(path);
         if (contents.length > 0 && !recursive) throw new PathIsNotEmptyDirectoryException(path.toString());
-        // The root cannot be deleted, as on HDFS.
+        // As on HDFS, the root cannot be deleted.
         return false;
     }
 
@@ -173,7 +176,11 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
         return all.toArray(new FileStatus[0]);
     }
 
-    /** A page of a directory. @param token name of the last entry of the page before, in UTF-8; null for the first page */
+    /**
+     * Returns one page of a directory listing.
+     *
+     * @param token the UTF-8 name of the previous page's last entry, or null for the first page
+     */
     @Override
     protected DirectoryEntries listStatusBatch(Path path, byte @Nullable [] token) throws IOException {
         statistics.incrementReadOps(1);
@@ -188,7 +195,7 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
         FileStatus[] page = new FileStatus[entries.size()];
         for (int i = 0; i < page.length; i++) {
             Entry entry = entries.get(i);
-            // If a name has a colon, Path(String) would parse the part before it as a scheme.
+            // If a name contains a colon, Path(String) would parse the part before it as a scheme.
             page[i] = status(entry, new Path(directory, new Path(null, null, entry.getName())));
         }
         byte[] last = entries.isEmpty() ? new byte[0] : entries.get(page.length - 1).getNameBytes().toByteArray();
@@ -215,7 +222,11 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
         return true;
     }
 
-    /** Truncates a file atomically. @return true, because the file can be written to immediately */
+    /**
+     * Truncates a file atomically.
+     *
+     * @return true, because the file can be written to immediately
+     */
     @Override
     public boolean truncate(Path path, long length) throws IOException {
         statistics.incrementWriteOps(1);
@@ -223,7 +234,9 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
         return true;
     }
 
-    /** Moves the content of closed files to the end of another one and deletes them, atomically and without copying. */
+    /**
+     * Moves the content of closed files to the end of the target and deletes them, atomically and without copying data.
+     */
     @Override
     public void concat(Path target, Path[] sources) throws IOException {
         statistics.incrementWriteOps(1);
@@ -233,12 +246,12 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
     }
 
     /**
-     * A checksum of the content that does not depend on how it is stored. So it can be compared with a checksum of HDFS. It is computed
-     * from the whole content, and only if {@code dfs.checksum.combine.mode} is {@code COMPOSITE_CRC}, because HDFS has another one
-     * otherwise.
+     * Returns a content checksum that is independent of the storage layout and therefore comparable with an HDFS
+     * checksum. It is computed by reading the whole content, and only if {@code dfs.checksum.combine.mode} is
+     * {@code COMPOSITE_CRC}, since HDFS uses a different checksum otherwise.
      *
-     * @param length only so many bytes from the start
-     * @return null with another mode
+     * @param length the number of leading bytes to include
+     * @return null in any other mode
      */
     @Override
     public @Nullable FileChecksum getFileChecksum(Path path, long length) throws IOException {
@@ -249,7 +262,7 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
     }
 
     /**
-     * Closes a file whose writer has ended or is slow. The next flush of that writer fails, so the length does not change any more.
+     * Closes a file whose writer has died or is slow. That writer's next flush fails, so the length no longer changes.
      *
      * @return true, because the file is closed immediately
      */

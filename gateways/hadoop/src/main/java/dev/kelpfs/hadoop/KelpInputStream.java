@@ -22,11 +22,11 @@ import org.apache.hadoop.fs.statistics.IOStatisticsSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a snapshot of one file, taken when it was opened. Small reads are served from a buffer of {@value #BLOCK_BYTES}
- * bytes; sequential reads use a stream with read-ahead. Positioned reads fetch only the requested range and run in
+ * Reads a snapshot of one file, taken when it was opened. Small reads are served from a {@value #BLOCK_BYTES}-byte
+ * buffer, and sequential reads use a stream with read-ahead. Positioned reads fetch only the requested range and run in
  * parallel.
  *
- * <p>Safe for all threads.
+ * <p>Thread-safe.
  */
 final class KelpInputStream extends FSInputStream implements ByteBufferReadable, ByteBufferPositionedReadable, CanUnbuffer, CanSetReadahead,
         CanSetDropBehind, StreamCapabilities, IOStatisticsSource {
@@ -39,7 +39,7 @@ final class KelpInputStream extends FSInputStream implements ByteBufferReadable,
     private final ReadPolicy policy;
     private final StreamStatistics statistics;
     private long position;
-    /** End offset of the last read; -1 before the first one. */
+    /** End offset of the last read, or -1 before the first. */
     private long lastEnd = -1;
     private volatile Block block = Block.NONE;
     private @Nullable InputStream ahead;
@@ -80,7 +80,7 @@ final class KelpInputStream extends FSInputStream implements ByteBufferReadable,
         return position;
     }
 
-    /** Not needed: every read tries all replicas. */
+    /** Returns false, because every read already tries all replicas. */
     @Override
     public boolean seekToNewSource(long target) {
         return false;
@@ -116,7 +116,7 @@ final class KelpInputStream extends FSInputStream implements ByteBufferReadable,
         InputStream stream = streamAt(position);
         if (stream == null) {
             if (length >= BLOCK_BYTES) return file.read(position, to, offset, length);
-            // Many formats have an index at the end of the file, which is read backwards in small pieces.
+            // Many formats have an index at the end of the file that is read backwards in small pieces.
             long start = Math.max(0, Math.min(position, file.length() - BLOCK_BYTES));
             byte[] bytes = new byte[(int) Math.min(BLOCK_BYTES, file.length() - start)];
             file.readFully(start, bytes, 0, bytes.length);
@@ -136,7 +136,7 @@ final class KelpInputStream extends FSInputStream implements ByteBufferReadable,
         return block.read(position, to, offset, length);
     }
 
-    /** @return null if the reads are not sequential */
+    /** Returns the read-ahead stream positioned at the target, or null if the reads are not sequential. */
     private @Nullable InputStream streamAt(long target) throws IOException {
         if (ahead != null && target >= aheadPosition && target - aheadPosition <= MAX_SKIP_BYTES) {
             ahead.skipNBytes(target - aheadPosition);
@@ -224,22 +224,22 @@ final class KelpInputStream extends FSInputStream implements ByteBufferReadable,
         statistics.add(VectoredRead.start(file, ranges, allocate, this::requireOpen));
     }
 
-    /** Releases buffers and connections; the next read acquires them again. */
+    /** Releases buffers and connections. The next read reacquires them. */
     @Override
     public synchronized void unbuffer() {
         block = Block.NONE;
         try {
             closeAhead();
         } catch (IOException unwanted) {
-            // Closing a stream that was only read cannot lose data.
+            // Closing a read-only stream cannot lose data.
         }
     }
 
-    /** Ignored: the read-ahead adapts to the reads. */
+    /** Ignored, because read-ahead adapts to the access pattern. */
     @Override
     public void setReadahead(@Nullable Long bytes) {}
 
-    /** Ignored: data is not cached after a read. */
+    /** Ignored, because data is not cached after a read. */
     @Override
     public void setDropBehind(@Nullable Boolean drops) {}
 

@@ -29,19 +29,19 @@ import org.apache.hadoop.fs.statistics.IOStatisticsSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one file. Full blocks are uploaded in the background while the next one is filled; readers see the bytes after
+ * Writes one file. Full blocks are uploaded in the background while the next one fills, and readers see the bytes after
  * a flush. The buffer grows as needed.
  *
- * <p>This stream is the only writer of the file: if another client opens it for writing, renames or deletes it, or
- * recovers its lease, the next flush fails and nothing is written to the old path. Safe for all threads.
+ * <p>This stream is the file's exclusive writer: if another client opens the file for writing, renames or deletes it,
+ * or recovers its lease, the next flush fails and nothing is written to the old path. Thread-safe.
  */
 final class KelpOutputStream extends OutputStream implements Syncable, StreamCapabilities, IOStatisticsSource {
     private static final byte[] NONE = new byte[0];
     private static final int FIRST_BYTES = 4 << 10;
     private static final int MAX_UPLOADS = 4;
-    /** For more, the filer would be a detour. */
+    /** Larger pieces are sent directly to the volume servers instead of through the filer. */
     private static final int MAX_PIECE_BYTES = 256 << 10;
-    /** With so many chunks, what is there of a long file is added to it. */
+    /** Number of uploaded chunks at which they are committed to the file even without a flush. */
     private static final int MAX_UNCOMMITTED = 256;
 
     private final Filer filer;
@@ -52,26 +52,31 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
     private final long start;
     private final FlushedPieces flushed = new FlushedPieces();
     private final Deque<Upload> uploads = new ArrayDeque<>();
-    /** Chunks that are uploaded, but not yet added to the file. */
+    /** Chunks that have been uploaded but not yet added to the file. */
     private final List<FileChunk> stored = new ArrayList<>();
-    /** Where data is that was stored without a sync. */
+    /** Volumes that hold unsynced data. */
     private final Set<VolumeId> volumes = new HashSet<>();
     private byte[] block = NONE;
-    /** The buffer of a finished upload, for the next block: the collector has much work with arrays of this size. */
+    /**
+     * The buffer of a finished upload, reused for the next block because arrays of this size are costly to
+     * garbage-collect.
+     */
     private byte[] spare = NONE;
     private int length;
     private long blockStart;
-    /** Set by the first {@link #hsync}: from then on every upload waits for an fsync on all replicas. */
+    /** Set by the first {@link #hsync}. From then on, every upload waits for an fsync on all replicas. */
     private boolean synced;
     private @Nullable IOException failure;
     private boolean closed;
 
-    /** A full block on its way. */
+    /** An in-flight upload of a full block. */
     private record Upload(byte[] block, CompletableFuture<FileChunk> chunk) {}
 
     /**
-     * @param writer the value of the file's extended key {@link EntryAttributes#WRITER_KEY}
-     * @param start length of the file
+     * Creates a stream.
+     *
+     * @param writer the value of the file's {@link EntryAttributes#WRITER_KEY} extended attribute
+     * @param start the current file length
      */
     KelpOutputStream(Filer filer, String path, ByteString writer, long start, StreamStatistics statistics) {
         this.filer = filer;
@@ -160,11 +165,11 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
             spare = NONE;
             return;
         }
-        // Whoever has filled one block fills the next ones, too.
+        // A writer that has filled one block is likely to fill the next, so allocate it in full.
         block = Arrays.copyOf(block, blockStart > start ? blockBytes : Math.min(blockBytes, larger));
     }
 
-    /** Uploads the full block in the background, as one chunk that replaces the flushed pieces. */
+    /** Uploads the full block in the background, as one chunk that supersedes the flushed pieces. */
     private void storeBlock() throws IOException {
         attempt(() -> {
             awaitUploads(MAX_UPLOADS - 1);
@@ -177,7 +182,7 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         });
     }
 
-    /** Adds everything to the file that was written so far. */
+    /** Adds everything written so far to the file. */
     private void addAll(boolean last, boolean durable) throws IOException {
         if (length == flushed.end()) {
             commit(last, durable, ContentPiece.getDefaultInstance());
@@ -193,7 +198,7 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         }
     }
 
-    /** What was uploaded before the first hsync may be only in the memory of the volume servers. */
+    /** Syncs the data uploaded before the first hsync, which may exist only in the volume servers' memory. */
     private void syncEarlier() throws IOException {
         awaitUploads(0);
         synced = true;
@@ -204,7 +209,7 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         }
     }
 
-    /** For volumes that have become read-only. */
+    /** Rewrites the data with sync enabled, as a fallback for volumes that have become read-only. */
     private void storeAgainSynced() throws IOException {
         flushed.clear();
         if (blockStart == start) return;
@@ -213,7 +218,11 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         stored.addAll(filer.copy(path, file, start, blockStart, true));
     }
 
-    /** Adds all uploaded chunks to the file. @param piece stored by the filer in the same request; may be empty */
+    /**
+     * Adds all uploaded chunks to the file.
+     *
+     * @param piece data for the filer to store in the same request; may be empty
+     */
     private void commit(boolean last, boolean durable, ContentPiece piece) throws IOException {
         awaitUploads(0);
         if (stored.isEmpty() && piece.getContent().isEmpty() && !last && !durable) return;
@@ -223,7 +232,7 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         if (outcome.hasStored()) noteVolume(outcome.getStored());
     }
 
-    /** Waits until at most this many uploads are running. */
+    /** Waits until no more than the given number of uploads are in flight. */
     private void awaitUploads(int most) throws IOException {
         while (uploads.size() > most) {
             Upload first = uploads.remove();
@@ -246,7 +255,7 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         if (failure != null) throw again(failure);
     }
 
-    /** An operation after whose failure the stream cannot be used any more, because bytes may be missing. */
+    /** An operation whose failure leaves the stream unusable, because bytes may be missing. */
     @FunctionalInterface
     private interface Attempt {
         void run() throws IOException;
@@ -263,14 +272,14 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
             throw failed;
         } finally {
             if (!isDone) {
-                // After any other error, too: a later close must not succeed without the bytes.
+                // Record any other error too, so that a later close cannot succeed without the bytes.
                 if (failure == null) failure = new IOException("unexpected error (thrown by the earlier call)");
                 statistics.addFailure();
             }
         }
     }
 
-    /** Deletes what was uploaded for a file that does not take it any more, for example because it was deleted. */
+    /** Deletes the uploaded data that the file can no longer accept, for example because it was deleted. */
     private void discardUnused(IOException failed) {
         boolean isCertain = failed instanceof FileNotFoundException || (failed instanceof Refusal refusal && refusal.changedNothing());
         while (!uploads.isEmpty()) {
@@ -283,7 +292,7 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         try {
             if (isCertain && !stored.isEmpty()) filer.discard(stored);
         } catch (IOException | RuntimeException left) {
-            // volume.fsck finds it.
+            // volume.fsck will find the orphaned data.
             failed.addSuppressed(left);
         }
         stored.clear();

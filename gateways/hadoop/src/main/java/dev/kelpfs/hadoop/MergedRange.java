@@ -6,9 +6,9 @@ import java.util.List;
 import org.apache.hadoop.fs.FileRange;
 
 /**
- * Adjacent ranges of a file that are read with one request.
+ * Adjacent ranges of a file that are read with a single request.
  *
- * @param ranges in the order of the file, without overlaps; at least one
+ * @param ranges at least one range, in file order and non-overlapping
  */
 record MergedRange(List<FileRange> ranges) {
     /** Up to this gap, one larger read is cheaper than two requests. */
@@ -25,7 +25,11 @@ record MergedRange(List<FileRange> ranges) {
         return (int) (last.getOffset() + last.getLength() - offset());
     }
 
-    /** @throws IllegalArgumentException if ranges overlap */
+    /**
+     * Merges nearby ranges.
+     *
+     * @throws IllegalArgumentException if any ranges overlap
+     */
     static List<MergedRange> of(List<? extends FileRange> ranges) {
         List<FileRange> sorted = new ArrayList<>(ranges);
         sorted.sort(Comparator.comparingLong(FileRange::getOffset));

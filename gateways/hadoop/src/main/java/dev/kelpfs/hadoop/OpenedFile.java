@@ -6,7 +6,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A snapshot of the content of a file, taken when it was opened. Safe for all threads. */
+/** A snapshot of a file's content, taken when it was opened. Thread-safe. */
 final class OpenedFile {
     private final Filer filer;
     private final String path;
@@ -28,7 +28,11 @@ final class OpenedFile {
         return filer.open(entry, offset, count);
     }
 
-    /** Reads the requested bytes, or up to the end of the file. @return at least 1 */
+    /**
+     * Reads the requested bytes, stopping at end of file.
+     *
+     * @return the number of bytes read, at least 1
+     */
     int read(long offset, byte[] to, int start, int count) throws IOException {
         int there = (int) Math.min(count, length - offset);
         readFully(offset, to, start, there);

@@ -2,16 +2,20 @@ package dev.kelpfs.hadoop;
 
 import java.util.Locale;
 
-/** The access pattern that a program announced when it opened a file. */
+/** The access pattern that an application declared when it opened a file. */
 enum ReadPolicy {
-    /** Not announced; detected from the reads. */
+    /** Not declared; inferred from the reads. */
     ADAPTIVE,
     /** Sequential, with read-ahead. */
     SEQUENTIAL,
     /** Random access, without read-ahead. */
     RANDOM;
 
-    /** @param names comma-separated, in order of preference; unknown ones are ignored */
+    /**
+     * Parses a read policy.
+     *
+     * @param names a comma-separated list in order of preference; unknown names are ignored
+     */
     static ReadPolicy of(String names) {
         for (String name : names.split(",")) {
             switch (name.strip().toLowerCase(Locale.ROOT)) {

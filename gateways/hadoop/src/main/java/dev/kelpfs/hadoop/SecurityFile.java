@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The {@code security.toml} of this machine, which configures TLS.
+ * This machine's {@code security.toml}, which configures TLS.
  *
  * <p>Source: docs/protocol/configuration.md, Files and environment, TLS between servers.
  */
@@ -25,7 +25,12 @@ final class SecurityFile {
 
     private SecurityFile() {}
 
-    /** @return plain text if there is no such file. @throws IOException if it cannot be used; the message names the reason */
+    /**
+     * Loads the TLS settings.
+     *
+     * @return plaintext settings if the file does not exist
+     * @throws IOException if the file is unusable; the message gives the reason
+     */
     static ClientTls tls() throws IOException {
         ConfigurationDirectory places = ConfigurationDirectory.of("", Optional.of(Path.of(System.getProperty("user.home", "/"))));
         try {

@@ -8,7 +8,7 @@ import org.apache.hadoop.fs.statistics.impl.IOStatisticsBinding;
 import org.apache.hadoop.fs.statistics.impl.IOStatisticsStore;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the bytes of one stream, for itself and for the whole file system. Safe for all threads. */
+/** Counts the bytes of one stream, both per stream and for the whole file system. Thread-safe. */
 final class StreamStatistics {
     private final FileSystem.@Nullable Statistics all;
     private final IOStatisticsStore own;
@@ -32,7 +32,7 @@ final class StreamStatistics {
         return new StreamStatistics(all, StreamStatisticNames.STREAM_WRITE_BYTES, StreamStatisticNames.STREAM_WRITE_EXCEPTIONS, true);
     }
 
-    /** Counts for the thread that calls, because Spark reads the figures of its tasks by thread. */
+    /** Adds to the calling thread's counters, because Spark reads its task metrics per thread. */
     void add(long count) {
         bytes.addAndGet(count);
         if (all == null) return;

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import org.apache.hadoop.fs.FileRange;
 
-/** Reads ranges of a file in the background, adjacent ones with one request. */
+/** Reads file ranges in the background, combining adjacent ones into a single request. */
 final class VectoredRead {
     private VectoredRead() {}
 
@@ -18,10 +18,10 @@ final class VectoredRead {
     }
 
     /**
-     * Sets the future of each range and begins to read.
+     * Sets each range's future and starts reading.
      *
-     * @param ranges within the file
-     * @param allocate makes a buffer for one range
+     * @param ranges must lie within the file
+     * @param allocate allocates the buffer for one range
      * @param requireOpen runs before each request
      * @return the number of bytes that will be read
      */
@@ -44,7 +44,7 @@ final class VectoredRead {
                 range.getData().complete(data);
             }
         } catch (IOException | RuntimeException | OutOfMemoryError failed) {
-            // Without memory for its buffers, too, the caller must not wait for ever.
+            // The caller must not wait forever, even if buffer allocation runs out of memory.
             merged.ranges().forEach(range -> range.getData().completeExceptionally(failed));
         }
     }

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Files that are changed after they were written, also those that other programs have written. */
+/** Tests modifying existing files, including those written by other clients. */
 class FileEditsTest {
     private static TestDirectory directory;
     private static LocalFiler filer;
@@ -74,7 +74,7 @@ class FileEditsTest {
         }
     }
 
-    /** Creates a file as another program would. */
+    /** Creates a file as a non-Hadoop client would. */
     private static Path create(String name, Entry.Builder file) throws IOException {
         file.setName(name).setAttributes(FuseAttributes.newBuilder().setMtime(1).setCrtime(1).setFileMode(0644));
         client.create(CreateEntryRequest.newBuilder().setDirectory("/others").setEntry(file).build());
@@ -120,7 +120,7 @@ class FileEditsTest {
         assertThat(read(whole) + read(open)).isEqualTo("one two threemore");
     }
 
-    /** It would be lost when the bucket, the other name or the time of its first file ends. */
+    /** The data would be lost when the source file's bucket or other hard link is deleted, or its TTL expires. */
     @Test
     void dataThatOthersDeleteIsNotTakenOver() throws Exception {
         Path whole = create("whole", Entry.newBuilder().setContent(ByteString.copyFromUtf8("one")));
@@ -147,7 +147,7 @@ class FileEditsTest {
         assertThat(read(other)).isEqualTo("hello, kelp");
     }
 
-    /** Both would be read as zeros, or as encrypted bytes, without any error. */
+    /** Otherwise they would silently read as zeros or as ciphertext. */
     @Test
     void contentThatIsNotReadableHereIsRefused() throws Exception {
         Path elsewhere = create("elsewhere", Entry.newBuilder()
@@ -214,7 +214,10 @@ class FileEditsTest {
         return client.find(path.toString()).orElseThrow().getChunksList().stream().map(FileChunk::getFileId).toList();
     }
 
-    /** The value that HDFS has for the same content; 123456789 is the usual test of CRC-32C. Source: RFC 3720, Appendix B.4. */
+    /**
+     * Expects the value that HDFS returns for the same content; 123456789 is the standard CRC-32C test vector. Source:
+     * RFC 3720, Appendix B.4.
+     */
     @Test
     void checksumsCanBeComparedWithThoseOfHdfs() throws Exception {
         Path path = write("/sum", "123456789");

@@ -12,7 +12,7 @@ class FlushedPiecesTest {
 
     private record Piece(int start, int end) {}
 
-    /** A log of many small flushed records has few chunks, and each byte is uploaded only a few times. */
+    /** A log of many small flushed records ends up with few chunks, and each byte is uploaded only a few times. */
     @Test
     void aBlockHasFewPiecesAndEachByteIsStoredAFewTimes() {
         long seed = new Random().nextLong();

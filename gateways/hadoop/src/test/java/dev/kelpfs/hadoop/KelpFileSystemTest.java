@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Behaviour that programs need and Hadoop's contract tests do not cover. For those, see docs/hadoop.md. */
+/** Tests behavior that applications need but Hadoop's contract tests do not cover. For those, see docs/hadoop.md. */
 class KelpFileSystemTest {
     private static TestDirectory directory;
     private static LocalFiler filer;
@@ -97,7 +97,11 @@ class KelpFileSystemTest {
         }
     }
 
-    /** Runs all in parallel. @return how many succeeded */
+    /**
+     * Runs all attempts in parallel.
+     *
+     * @return the number that succeeded
+     */
     private static int winners(List<Callable<Boolean>> attempts) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(8);
         try {
@@ -147,7 +151,10 @@ class KelpFileSystemTest {
         assertThatThrownBy(() -> context.rename(lock, lock, Options.Rename.OVERWRITE)).isInstanceOf(FileAlreadyExistsException.class);
     }
 
-    /** HBase recovers the lease of a dead server's log and reads the log to its end. No write may be acknowledged after that. */
+    /**
+     * HBase recovers the lease on a dead server's log and reads the log to the end. No write may be acknowledged after
+     * that.
+     */
     @Test
     void aWriterIsShutOutWhenItsFileIsTakenAway() throws Exception {
         Path log = new Path("/wals/server/log");

@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.apache.hadoop.conf.Configuration;
 
-/** A master, a volume server and a filer in this process, on free ports. */
+/** An in-process master, volume server and filer, on ephemeral ports. */
 final class LocalFiler implements AutoCloseable {
     private final ClusterRuntime runtime = new ClusterRuntime(RealDisk.create());
     private final Cluster cluster;
@@ -34,12 +34,12 @@ final class LocalFiler implements AutoCloseable {
         return filer.address();
     }
 
-    /** A client for what programs other than those of Hadoop store. */
+    /** Returns a client for acting as a non-Hadoop application. */
     FilerClient client() {
         return FilerClient.connect(FilerClientOptions.of(filer.address()));
     }
 
-    /** A configuration of Hadoop whose default file system is this filer. */
+    /** Returns a Hadoop configuration whose default file system is this filer. */
     Configuration configuration() {
         Configuration configuration = new Configuration();
         configuration.set("fs.defaultFS", "seaweedfs://" + filer.address().http());

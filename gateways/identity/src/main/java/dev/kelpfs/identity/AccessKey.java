@@ -3,8 +3,8 @@ package dev.kelpfs.identity;
 /**
  * A key pair for signing requests.
  *
- * @param id public part, sent with requests
- * @param secret secret part, known only to its owner and the servers
+ * @param id the public part, sent with requests
+ * @param secret the secret part, known only to its owner and the servers
  */
 public record AccessKey(String id, String secret) {
     public AccessKey {
@@ -13,7 +13,7 @@ public record AccessKey(String id, String secret) {
         }
     }
 
-    /** Without the secret, so that it cannot get into logs. */
+    /** Omits the secret to keep it out of logs. */
     @Override
     public String toString() {
         return id;

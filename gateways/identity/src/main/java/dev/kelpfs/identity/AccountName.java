@@ -3,20 +3,20 @@ package dev.kelpfs.identity;
 import java.util.regex.Pattern;
 
 /**
- * The name under which a user, group, role or policy is stored: {@code anna}, or {@code 123456789012:anna} in an account with a root user
- * of its own. Names that people choose have no colon. Immutable.
+ * The name under which a user, group, role or policy is stored: {@code anna}, or {@code 123456789012:anna} in a
+ * separate account with its own root user. User-chosen names contain no colon. Immutable.
  *
  * <p>Source: docs/protocol/iam.md, Accounts.
  *
- * @param account its number; empty for the common account
- * @param name within the account
+ * @param account the account number; empty for the default account
+ * @param name the name within the account
  */
 public record AccountName(String account, String name) {
-    /** The root user of an account. */
+    /** The name of an account's root user. */
     public static final String ROOT = ":root";
     private static final Pattern NUMBER = Pattern.compile("[0-9]{12}|RGW[0-9]{17}");
 
-    /** Whether this can be the number of an account: 12 digits, or as in Ceph. */
+    /** Returns whether a string is a valid account number: 12 digits, or Ceph's format. */
     public static boolean isNumber(String account) {
         return NUMBER.matcher(account).matches();
     }
@@ -27,7 +27,7 @@ public record AccountName(String account, String name) {
         return isOfAccount ? new AccountName(stored.substring(0, colon), stored.substring(colon + 1)) : new AccountName("", stored);
     }
 
-    /** The name of the file. */
+    /** Returns the name of the file that stores the record. */
     public String stored() {
         return account.isEmpty() ? name : account + ":" + name;
     }

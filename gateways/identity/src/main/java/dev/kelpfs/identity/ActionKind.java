@@ -9,7 +9,7 @@ public enum ActionKind {
     WRITE("Write"),
     LIST("List"),
     TAGGING("Tagging"),
-    /** Everything, in all buckets or in one. */
+    /** All actions, on all buckets or on one. */
     ADMIN("Admin"),
     READ_ACL("ReadAcp"),
     WRITE_ACL("WriteAcp"),
@@ -24,7 +24,7 @@ public enum ActionKind {
         this.text = text;
     }
 
-    /** The name in configuration files. */
+    /** Returns the name used in configuration files. */
     public String text() {
         return text;
     }

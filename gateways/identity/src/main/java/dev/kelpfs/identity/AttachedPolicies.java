@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Finds the policies of users: their own, and those of their groups. Safe for all threads. */
+/** Resolves the policies attached to users, directly or through their groups. Thread-safe. */
 final class AttachedPolicies {
     private final S3ApiConfiguration stored;
     private final Map<String, String> documents = new ConcurrentHashMap<>();
@@ -31,7 +31,7 @@ final class AttachedPolicies {
         return named(names);
     }
 
-    /** Those of these policies that exist; another one grants nothing. */
+    /** Returns the named policies that exist. A missing policy grants nothing. */
     List<Policy> named(Collection<String> names) {
         return names.stream().flatMap(name -> named(name).stream()).toList();
     }

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Policies that are always there, by their ARNs, as tools and tests name them. Each allows those actions of the AWS policy of the same name
- * that exist here.
+ * The built-in policies, keyed by the ARNs that tools and tests use. Each allows the supported subset of the actions in
+ * the AWS managed policy of the same name.
  */
 public final class BuiltInPolicies {
     public static final String PREFIX = "arn:aws:iam::aws:policy/";

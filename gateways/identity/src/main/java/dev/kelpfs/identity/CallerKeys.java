@@ -5,15 +5,15 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The condition keys of policies that say who asks. Pure. */
+/** The policy condition keys that describe the caller. Stateless. */
 public final class CallerKeys {
     private CallerKeys() {}
 
     /**
-     * The values of a key. Requests without a signature have none, so that no condition on a name lets strangers in.
+     * Returns the values of a key. Anonymous requests have none, so that no condition on a name can match them.
      *
      * @param key in lower case
-     * @return empty if the key says something else
+     * @return empty if the key does not describe the caller
      */
     public static Optional<List<String>> of(Identity caller, boolean isAnonymous, String key) {
         List<String> own = isAnonymous ? null : caller.principal().keys().get(key);
@@ -28,7 +28,7 @@ public final class CallerKeys {
             case "aws:username" -> Identity::name;
             case "aws:userid", "aws:principalaccount" -> caller -> caller.account().id();
             case "aws:principalarn" -> CallerKeys::arn;
-            // Whether a session sent the request, as Ceph calls it; sessions bring their own value.
+            // Ceph's key for whether the request came from a session. Sessions supply their own value.
             case "sts:authentication" -> caller -> "false";
             default -> null;
         };

@@ -11,11 +11,15 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads accounts, users and roles from their records. Pure. */
+/** Builds accounts, users and roles from their stored records. Stateless. */
 final class IamRecords {
     private IamRecords() {}
 
-    /** @param otherwise the id if the user has no account, or is the root user of this one */
+    /**
+     * Returns a user's account.
+     *
+     * @param defaultId the id to use if the user has no account or is the account's root user
+     */
     static Identity.Account account(dev.kelpfs.wire.iam.Identity user, String otherwise, boolean isSeparate) {
         String id = user.getAccount().getId().isEmpty() || isSeparate ? otherwise : user.getAccount().getId();
         String displayName = user.getAccount().getDisplayName().isEmpty() ? id : user.getAccount().getDisplayName();

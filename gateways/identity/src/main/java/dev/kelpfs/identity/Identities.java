@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A set of identities, found by their access keys. Immutable.
+ * A set of identities, indexed by access key. Immutable.
  *
  * <p>Source: docs/protocol/s3.md, Identities.
  */
@@ -39,7 +39,7 @@ public final class Identities {
     private final Map<String, KeyHolder> byKey;
     private final Map<String, Identity> byName;
     private final Map<String, Long> perAccount;
-    /** Those with a root user of their own, by their numbers. */
+    /** The accounts that have their own root user, by account number. */
     private final Map<String, Identity.Account> separate;
     private final Map<String, Role> roles;
     private final AttachedPolicies policies;
@@ -60,12 +60,11 @@ public final class Identities {
     }
 
     /**
-     * Parses a file of identities.
+     * Parses an identities file.
      *
-     * @param environment returns the values for {@code ${NAME}} in keys, or an empty string; keys without a value are
-     *     ignored
-     * @throws IllegalArgumentException if the file is invalid, or two identities have the same key; the message says
-     *     where
+     * @param environment resolves {@code ${NAME}} in keys, returning an empty string if unset; keys with an unset
+     *     variable are ignored
+     * @throws IllegalArgumentException if the file is invalid or two identities share a key; the message says where
      */
     public static Identities parse(String json, UnaryOperator<String> environment) {
         S3ApiConfiguration.Builder file = S3ApiConfiguration.newBuilder();
@@ -84,10 +83,10 @@ public final class Identities {
     }
 
     /**
-     * The identities of a configuration, with the policies of users and groups, the keys of service accounts, and roles.
+     * Builds the identities of a configuration, including user and group policies, service account keys, and roles.
      *
-     * @param now service accounts that have expired are left out
-     * @param problems is told of a key that two identities have; the first of them keeps it
+     * @param now service accounts that have expired by this time are omitted
+     * @param problems notified of any key shared by two identities; the first one keeps it
      */
     public static Identities of(
             StoredIam all, UnaryOperator<String> environment, Instant now, Consumer<String> problems) {
@@ -102,19 +101,19 @@ public final class Identities {
         }
         for (dev.kelpfs.wire.iam.Identity each : stored.getIdentitiesList()) {
             AccountName name = AccountName.of(each.getName());
-            // Without a root user, nobody answers for an account.
+            // An account without a root user has no owner.
             boolean isOrphan = !name.account().isEmpty() && !separate.containsKey(name.account());
             if (each.getDisabled() || each.getName().isEmpty() || isOrphan) continue;
             boolean isCommon = name.account().isEmpty();
             String number = isCommon ? IamRecords.account(each, each.getName(), false).id() : "";
-            // Else whoever may make users of any name would make members of every account.
+            // Otherwise a caller allowed to create users with arbitrary names could create members of any account.
             if (separate.containsKey(number)) {
                 problems.accept("user " + each.getName() + " is disabled because it uses the number of separate account " + number + "; give it a different name or account");
                 continue;
             }
             List<Policy> attached = new ArrayList<>(policies.of(each));
             if (name.isRoot()) attached.addAll(policies.named(List.of(BuiltInPolicies.PREFIX + "AdministratorAccess")));
-            // Actions hold in the buckets of all accounts, policies not.
+            // Actions apply to the buckets of all accounts, whereas policies do not.
             Identity identity = Identity.of(each.getName(),
                     isCommon ? IamRecords.account(each, each.getName(), false) : requireNonNull(separate.get(name.account())),
                     isCommon ? each.getActionsList() : List.of()).with(attached);
@@ -157,20 +156,20 @@ public final class Identities {
         return keys;
     }
 
-    /** Replaces variables by their values; empty if one has no value. */
+    /** Substitutes variables, returning an empty string if any is unset. */
     private static String filled(String text, UnaryOperator<String> environment) {
         boolean complete = VARIABLE.matcher(text).results().noneMatch(found -> environment.apply(found.group(1)).isEmpty());
         if (!complete) return "";
         return VARIABLE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(environment.apply(found.group(1))));
     }
 
-    /** A copy with one more identity, which replaces others with the same key or name. */
+    /** Returns a copy with an additional identity, which replaces any with the same key or name. */
     public Identities with(AccessKey key, Identity identity) {
         return with(new Identities(
                 Map.of(key.id(), new KeyHolder(key, identity)), Map.of(identity.name(), identity), Map.of(), Map.of(), policies));
     }
 
-    /** A copy with other identities, which replace those with the same key or name. */
+    /** Returns a copy with additional identities, which replace any with the same key or name. */
     public Identities with(Identities others) {
         Map<String, KeyHolder> keys = new HashMap<>(byKey);
         keys.putAll(others.byKey);
@@ -185,23 +184,27 @@ public final class Identities {
         return Optional.ofNullable(byKey.get(accessKeyId));
     }
 
-    /** A key of a user who may do everything; empty if no administrator has one. */
+    /** Returns an administrator's access key, or empty if no administrator has one. */
     public Optional<AccessKey> administrator() {
         return byKey.values().stream().filter(holder -> holder.identity.isAdministrator()).map(KeyHolder::key)
                 .min(Comparator.comparing(AccessKey::id));
     }
 
-    /** @param name as it is stored */
+    /**
+     * Returns a role by name.
+     *
+     * @param name the stored name
+     */
     public Optional<Role> role(String name) {
         return Optional.ofNullable(roles.get(name));
     }
 
-    /** The role with an ARN. */
+    /** Returns the role with the given ARN. */
     public Optional<Role> roleOf(String arn) {
         return role(storedName(arn)).filter(role -> arn.equals(role.arn()) || arn.equals(role.arn().replace(role.accountNumber(), "")));
     }
 
-    /** The user with an ARN. */
+    /** Returns the user with the given ARN. */
     public Optional<Identity> userOf(String arn) {
         return named(storedName(arn)).filter(user -> user.principal().ownNames().contains(arn));
     }
@@ -212,40 +215,41 @@ public final class Identities {
         return new AccountName(account, arn.endsWith(":root") ? AccountName.ROOT : arn.substring(arn.lastIndexOf('/') + 1)).stored();
     }
 
-    /** Whether there is an account of this number with a root user of its own. */
+    /** Returns whether the account with this number exists and has its own root user. */
     public boolean isSeparate(String account) {
         return separate.containsKey(account);
     }
 
     /**
-     * Whether what a caller does in a bucket needs the consent of both sides, because one of them is an account with a root user of its
-     * own.
+     * Returns whether access to a bucket is cross-account and must be allowed by both sides, because one of them is an
+     * account with its own root user.
      *
-     * @param owner id of the account that has the bucket
+     * @param owner the id of the account that owns the bucket
      */
     public boolean isForeign(Identity caller, String owner) {
         if (caller.isAdministrator()) return false;
         return caller.account().isSeparate() ? !caller.account().id().equals(owner) : separate.containsKey(owner);
     }
 
-    /** A policy that can be attached, by its name; by its ARN, if it is one that is always there. */
+    /** Returns an attachable policy by name, or by ARN for a built-in policy. */
     public Optional<Policy> policy(String name) {
         return policies.named(name);
     }
 
-    /** The identity with this name, if it is enabled. */
+    /** Returns the identity with this name, if it is enabled. */
     public Optional<Identity> named(String name) {
         return Optional.ofNullable(byName.get(name));
     }
 
-    /** Whether an identity has this name. */
+    /** Returns whether an identity has this name. */
     public boolean hasName(String name) {
         return byName.containsKey(name);
     }
 
     /**
-     * The names by which the policy of a bucket can mean a caller. For an anonymous request only the star matches. If no identity has the
-     * id of an account as its name, the id can stand for its user, as in policies of Ceph.
+     * Returns the principal names by which a bucket policy can refer to a caller. Only the wildcard matches an
+     * anonymous request. If no identity is named after an account id, that id can stand for the account's user, as in
+     * Ceph policies.
      */
     public List<String> principals(Identity caller, boolean isAnonymous) {
         if (isAnonymous) return List.of("*");
@@ -264,17 +268,20 @@ public final class Identities {
         return names;
     }
 
-    /** The identity of unsigned requests; empty if none is configured. */
+    /** Returns the identity for unsigned requests, or empty if none is configured. */
     public Optional<Identity> anonymous() {
         return Optional.ofNullable(byName.get(Identity.ANONYMOUS));
     }
 
-    /** The account with this id; empty if no identity belongs to it. */
+    /** Returns the account with this id, or empty if no identity belongs to it. */
     public Optional<Identity.Account> account(String id) {
         return accounts().filter(account -> account.id().equals(id)).findFirst();
     }
 
-    /** Whether no other identity has the same account, and this one has all rights of its user. It may have been read before a change. */
+    /**
+     * Returns whether this identity is alone in its account and has all its user's permissions. The identity may have
+     * been read before a configuration change.
+     */
     public boolean isWholeAccount(Identity identity) {
         if (identity.isRestricted() || !byName.containsKey(identity.name())) return false;
         return identity.account().isSeparate() ? identity.principal().isRoot() : perAccount.getOrDefault(identity.account().id(), 0L) == 1;

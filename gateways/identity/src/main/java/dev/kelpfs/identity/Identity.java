@@ -12,20 +12,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A user of the gateways. Immutable.
+ * A gateway user. Immutable.
  *
- * @param name unique among the identities
- * @param account owner of everything that this identity stores
+ * @param name unique among all identities
+ * @param account the owner of everything this identity stores
  * @param grants its permissions
- * @param policies those attached to it and to its groups
- * @param isRestricted whether it is a service account or a session that has only some of the rights of its user
- * @param principal who it is to policies
- * @param most the most that it may do, also if its policies allow more: the actions of a service account
+ * @param policies the policies attached to it and its groups
+ * @param isRestricted whether it is a service account or session with only some of its user's permissions
+ * @param principal its identity in policies
+ * @param maxGrants the upper bound on its permissions, even if its policies allow more: a service account's actions
  */
 public record Identity(
         String name, Account account, List<Grant> grants, PolicySet policies, boolean isRestricted, Principal principal,
         List<Grant> most) {
-    /** Name of the identity that is used for unsigned requests, if it is configured. */
+    /** Name of the identity used for unsigned requests, if configured. */
     static final String ANONYMOUS = "anonymous";
 
     private static final List<Grant> EVERYTHING = List.of(new Grant(ActionKind.ADMIN, ""));
@@ -34,7 +34,8 @@ public record Identity(
      * An owner of buckets and objects.
      *
      * @param email empty if it has none
-     * @param isSeparate whether it has a root user of its own. Between such an account and others, both sides have to allow what is done
+     * @param isSeparate whether it has its own root user, in which case cross-account access must be allowed by both
+     *     sides
      */
     public record Account(String id, String displayName, String email, boolean isSeparate) {
         public Account(String id, String displayName) {
@@ -51,15 +52,19 @@ public record Identity(
         most = List.copyOf(most);
     }
 
-    /** @param actions as in configuration files; unknown ones grant nothing */
+    /**
+     * Creates an identity.
+     *
+     * @param actions in configuration file syntax; unknown actions grant nothing
+     */
     public static Identity of(String name, Account account, Collection<String> actions) {
         return new Identity(name, account, actions.stream().flatMap(action -> Grant.parse(action).stream()).toList(), PolicySet.NONE, false,
                 Principal.ofUser(name, account), EVERYTHING);
     }
 
     /**
-     * The same identity with only those of its grants that are among these actions. What its policies deny stays denied, and what others
-     * grant to its user holds for these actions only.
+     * Returns this identity with only the grants that are among the given actions. Its policy denials still apply, and
+     * permissions that others grant to its user apply only to these actions.
      */
     Identity restrictedTo(Collection<String> actions) {
         List<Grant> named = of(name, account, actions).grants;
@@ -68,24 +73,28 @@ public record Identity(
                 name, account, kept, new PolicySet(policies.all().stream().map(Policy::onlyDenials).toList()), true, principal, named);
     }
 
-    /** The same identity with these policies. */
+    /** Returns this identity with the given policies. */
     public Identity with(List<Policy> attached) {
         return new Identity(name, account, grants, new PolicySet(attached), isRestricted, principal, most);
     }
 
-    /** The same identity, which policies know as another principal: that of a session, for example. */
+    /** Returns this identity with a different principal, such as that of a session. */
     public Identity as(Principal other) {
         return new Identity(name, account, grants, policies, isRestricted || !other.limits().isEmpty(), other, most);
     }
 
-    /** A session of a role. @param principal that of the session */
+    /**
+     * Creates the identity of a role session.
+     *
+     * @param principal the session's principal
+     */
     public static Identity ofRole(Role role, Principal principal) {
         return new Identity(role.name(), role.account(), List.of(), new PolicySet(role.policies()), true, principal, EVERYTHING);
     }
 
     /**
-     * What its policies say about a request. A denial of one of them takes precedence, and what its session does not allow counts for
-     * nothing.
+     * Evaluates this identity's policies for a request. An explicit deny takes precedence, and an allow counts only if
+     * the session policies also allow it.
      */
     public Decision decide(PolicyRequest request) {
         Decision limit = principal.limits().decide(request);
@@ -95,8 +104,8 @@ public record Identity(
     }
 
     /**
-     * The statement of its policies that decides about a request: one that denies it, else one that allows it; empty if no statement is
-     * about the request.
+     * Returns the policy statement that decides a request: a deny if there is one, otherwise an allow. Returns empty if
+     * no statement applies.
      */
     public Optional<Reason> explain(PolicyRequest request) {
         Stream<Reason> denials = principal.limits().all().stream().flatMap(limit -> limit.explain(request).stream())
@@ -105,7 +114,7 @@ public record Identity(
                 .min(Comparator.comparing(reason -> reason.decision() != Decision.DENY));
     }
 
-    /** Whether its session may do this at all, if somebody allows it. */
+    /** Returns whether the session policies permit the request, provided that something else allows it. */
     public boolean isWithinLimits(PolicyRequest request) {
         return isWithinLimits(principal.limits().decide(request));
     }
@@ -114,27 +123,31 @@ public record Identity(
         return principal.limits().isEmpty() || limit == Decision.ALLOW;
     }
 
-    /** An identity with all permissions. */
+    /** Creates an identity with all permissions. */
     public static Identity administrator(String name) {
         return of(name, new Account("admin", "admin"), List.of(ActionKind.ADMIN.text()));
     }
 
-    /** @param key empty for operations on the bucket itself; {@code bucket} is empty for operations without a bucket */
+    /**
+     * Returns whether a grant allows an action.
+     *
+     * @param key empty for operations on the bucket itself; {@code bucket} is empty for operations without a bucket
+     */
     public boolean isAllowed(ActionKind action, String bucket, String key) {
         return grants.stream().anyMatch(grant -> grant.allows(action, bucket, key));
     }
 
-    /** Whether its actions can hold for some files of a directory and not for others. */
+    /** Returns whether its actions can apply to some files in a directory but not others. */
     public boolean hasActionsForKeys() {
         return grants.stream().anyMatch(grant -> grant.where().indexOf('/') >= 0);
     }
 
-    /** Whether it may do this at all, if somebody allows it. */
+    /** Returns whether the action is within this identity's upper bound, provided that something else allows it. */
     public boolean isWithinActions(ActionKind action, String bucket, String key) {
         return most.stream().anyMatch(grant -> grant.allows(action, bucket, key));
     }
 
-    /** Whether it has all permissions in all buckets. */
+    /** Returns whether this identity has all permissions on all buckets. */
     public boolean isAdministrator() {
         return principal.limits().isEmpty() && isAllowed(ActionKind.ADMIN, "", "");
     }

@@ -8,16 +8,17 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Who a caller is to policies. Immutable.
+ * A caller's identity as seen by policies. Immutable.
  *
- * @param arn such as {@code arn:aws:iam::000000000000:user/anna}
- * @param id never given to another one; that of a session ends with its name
- * @param roleNames empty for a user; else all other names by which policies can mean the caller, such as the ARN of its role
- * @param keys condition keys that come with the caller, by their names in lower case; an empty list says that it has none
- * @param limits policies of a session: if there are any, one of them has to allow what the caller does
+ * @param arn for example {@code arn:aws:iam::000000000000:user/anna}
+ * @param id a unique id that is never reused; a session's id ends with its name
+ * @param roleNames empty for a user; otherwise all other names by which policies can refer to the caller, such as its
+ *     role's ARN
+ * @param keys the caller's condition keys, by lower-case name; an empty list means that the key has no value
+ * @param limits the session policies; if there are any, one of them must allow the request
  */
 public record Principal(String arn, String id, List<String> roleNames, Map<String, List<String>> keys, PolicySet limits) {
-    /** The account of everybody who has no other one. */
+    /** The account of all identities that have no other account. */
     public static final String DEFAULT_ACCOUNT = "000000000000";
 
     public Principal {
@@ -25,12 +26,17 @@ public record Principal(String arn, String id, List<String> roleNames, Map<Strin
         keys = Map.copyOf(keys);
     }
 
-    /** A user without a record of its own in IAM. */
+    /** Returns the principal of a user without an IAM record. */
     static Principal ofUser(String name, Identity.Account account) {
         return ofUser(name, account, "/", account.id(), Map.of());
     }
 
-    /** @param path such as {@code /} or {@code /a/b/} @param tags by their keys */
+    /**
+     * Returns the principal of a user.
+     *
+     * @param path for example {@code /} or {@code /a/b/}
+     * @param tags tag values by key
+     */
     static Principal ofUser(String name, Identity.Account account, String path, String id, Map<String, String> tags) {
         AccountName own = AccountName.of(name);
         String number = accountNumber(account, name);
@@ -46,50 +52,57 @@ public record Principal(String arn, String id, List<String> roleNames, Map<Strin
     }
 
     /**
-     * The number of an account in ARNs: empty if its name has another form, as in Ceph, and the common default for an identity without an
-     * account.
+     * Returns an account's number for use in ARNs: the default number for an identity without an account, or empty, as
+     * in Ceph, if the account id is not a number.
      */
     static String accountNumber(Identity.Account account, String name) {
         if (AccountName.isNumber(account.id())) return account.id();
         return account.id().equals(name) ? DEFAULT_ACCOUNT : "";
     }
 
-    /** The condition keys {@code aws:PrincipalTag/…}. */
+    /** Returns the {@code aws:PrincipalTag/…} condition keys. */
     public static Map<String, List<String>> tagKeys(Map<String, String> tags) {
         Map<String, List<String>> keys = new HashMap<>();
         tags.forEach((key, value) -> keys.put("aws:principaltag/" + key.toLowerCase(Locale.ROOT), List.of(value)));
         return keys;
     }
 
-    /** The same caller in a session. @param more condition keys that the session adds */
+    /**
+     * Returns this principal within a session.
+     *
+     * @param sessionKeys the condition keys that the session adds
+     */
     public Principal inSession(Map<String, List<String>> more, List<Policy> policies) {
         Map<String, List<String>> all = new HashMap<>(keys);
         all.putAll(more);
         return new Principal(arn, id, roleNames, all, new PolicySet(policies));
     }
 
-    /** Whether this is a user, and no session of a role or of a stranger. */
+    /** Returns whether this is a user rather than a role or federated session. */
     public boolean isUser() {
         return roleNames.isEmpty();
     }
 
-    /** The names that mean this caller alone; also its ARN without a number, as Ceph has it in the common account. */
+    /**
+     * Returns the names that refer to this caller alone. In the default account, these include its ARN without an
+     * account number, as in Ceph.
+     */
     public List<String> ownNames() {
         if (!account().equals(DEFAULT_ACCOUNT)) return List.of(arn, id);
         return List.of(arn, id, "arn:aws:iam:::" + arn.substring(endOfAccount(arn) + 1));
     }
 
-    /** Whether it is the root user of its account. */
+    /** Returns whether this is its account's root user. */
     public boolean isRoot() {
         return arn.endsWith(":root");
     }
 
-    /** The number of its account, as in its ARN. */
+    /** Returns the account number in this principal's ARN. */
     public String account() {
         return accountOf(arn);
     }
 
-    /** The number in an ARN of IAM or STS, which has no region: {@code arn:aws:iam::<number>:…}. */
+    /** Extracts the account number from an IAM or STS ARN, which has no region: {@code arn:aws:iam::<number>:…}. */
     static String accountOf(String arn) {
         return arn.substring(arn.indexOf("::") + 2, endOfAccount(arn));
     }

@@ -6,16 +6,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Rights that others can take on for a while. Immutable.
+ * A set of permissions that others can temporarily assume. Immutable.
  *
- * @param name as it is stored
- * @param id never given to another role, also not to one of the same name
- * @param account owner of what sessions store
- * @param policies what its sessions may do
- * @param trust who may take it on
- * @param maxSessionSeconds how long a session can be at most
- * @param tags by their keys
- * @param trustedIds ids of the users whom the trust policy names, by their ARNs. A later user can have the same name, but not the same id
+ * @param name the stored name
+ * @param id a unique id that is never reused, even for a role with the same name
+ * @param account the owner of whatever its sessions store
+ * @param policies the permissions of its sessions
+ * @param trust the trust policy, which controls who may assume the role
+ * @param maxSessionSeconds the maximum session duration
+ * @param tags tag values by key
+ * @param trustedIds the ids of the users named in the trust policy, by ARN. A later user can have the same name but not
+ *     the same id
  */
 public record Role(
         String name, String arn, String id, Identity.Account account, List<Policy> policies, Policy trust, int maxSessionSeconds,
@@ -28,19 +29,23 @@ public record Role(
         trustedIds = Map.copyOf(trustedIds);
     }
 
-    /** The value of a condition key about its tags, {@code iam:ResourceTag/…}. @param key in lower case */
+    /**
+     * Returns the value of an {@code iam:ResourceTag/…} condition key.
+     *
+     * @param key in lower case
+     */
     public Optional<String> tagValue(String key) {
         if (!key.startsWith(RESOURCE_TAG)) return Optional.empty();
         return tags.entrySet().stream().filter(tag -> tag.getKey().equalsIgnoreCase(key.substring(RESOURCE_TAG.length())))
                 .map(Map.Entry::getValue).findFirst();
     }
 
-    /** Its name within its account. */
+    /** Returns the role's name within its account. */
     public String shortName() {
         return AccountName.of(name).name();
     }
 
-    /** The number of its account, as in its ARN. */
+    /** Returns the account number in the role's ARN. */
     public String accountNumber() {
         return Principal.accountOf(arn);
     }

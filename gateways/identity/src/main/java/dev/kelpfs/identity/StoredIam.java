@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Everything that is stored of users, groups, policies and roles. Immutable.
+ * All stored users, groups, policies and roles. Immutable.
  *
- * @param users with their groups, policies and service accounts
- * @param userDetails by the names of users
- * @param roleDetails by the names of roles
+ * @param users the users, with their groups, policies and service accounts
+ * @param userDetails details by user name
+ * @param roleDetails details by role name
  */
 public record StoredIam(
         S3ApiConfiguration users, List<IamRole> roles, Map<String, IamDetails> userDetails, Map<String, IamDetails> roleDetails) {
@@ -21,7 +21,7 @@ public record StoredIam(
         roleDetails = Map.copyOf(roleDetails);
     }
 
-    /** Users without roles. */
+    /** Wraps users without any roles. */
     public static StoredIam of(S3ApiConfiguration users) {
         return new StoredIam(users, List.of(), Map.of(), Map.of());
     }

@@ -24,7 +24,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Reads and changes attributes, extended ones too. Safe for all threads. */
+/** Handles requests that read and change attributes, including extended attributes. Thread-safe. */
 final class AttributeCalls {
     private static final int MOST_NAME_BYTES = 255;
     private static final int MOST_VALUE_BYTES = 65_536;
@@ -53,11 +53,15 @@ final class AttributeCalls {
         response.putAttributes(node.attributes(), valid);
     }
 
-    /** Asks the filer, if that is necessary. @return how long the attributes of the node can be used */
+    /**
+     * Refreshes a node's attributes from the filer if necessary.
+     *
+     * @return how long the attributes may be cached
+     */
     private long update(Inode node, Freshness.Mark mark) throws IOException {
         if (node.isValidAt(mount.ticker().nanos())) return mount.freshness().validNanos(mark);
         Optional<OpenInode> open = files.find(node);
-        // The filer may answer something else as soon as it has these.
+        // The attributes may change once the filer receives the pending writes.
         if (open.isPresent() && open.get().hasChanges()) return 0;
         Optional<String> path = mount.nodes().path(node);
         if (path.isEmpty()) return mount.freshness().validNanos(mark);
@@ -67,7 +71,7 @@ final class AttributeCalls {
         return open.isPresent() ? open.get().refresh(entry, sent, mark) : mount.freshness().accept(node, sent, mark);
     }
 
-    /** The entry as the filer has it. */
+    /** Fetches the node's entry from the filer. */
     private Entry entry(Inode node) throws IOException {
         MustWaitException.check();
         mount.renames().readLock().lock();
@@ -128,13 +132,17 @@ final class AttributeCalls {
         change.setChangedNs(mount.now());
     }
 
-    /** Fills in a change of an entry. */
+    /** Populates an entry modification. */
     @FunctionalInterface
     private interface Change {
         void put(EntryModification.Builder change);
     }
 
-    /** @return how long the attributes of the node can be used */
+    /**
+     * Modifies the node's entry on the filer.
+     *
+     * @return how long the node's attributes may be cached
+     */
     private long modify(Inode node, Change filled) throws IOException {
         MustWaitException.check();
         Freshness.Mark mark = mount.freshness().mark();
@@ -147,14 +155,14 @@ final class AttributeCalls {
             filled.put(change);
             changed = mount.remote().modify(change);
         } finally {
-            // Before the lock of the file is taken: who stores a file takes them in the other order.
+            // Release before taking the file's lock: committing a file acquires the two in the opposite order.
             mount.renames().readLock().unlock();
         }
         FileAttributes seen = mount.attributes().of(changed);
         Optional<OpenInode> open = files.find(node);
         if (open.isPresent()) return open.get().acceptChange(changed, seen, mark);
         long valid = mount.freshness().acceptChange(node, seen.isDirectory() ? times.apply(node, seen) : seen, mark);
-        // Who opens it from now on knows of the change. Who did so just now may have read the entry before.
+        // Later opens see the change, but a concurrent open may have read the entry before it.
         Optional<OpenInode> opened = files.find(node);
         return opened.isPresent() ? opened.get().refresh(changed, seen, mount.freshness().mark()) : valid;
     }
@@ -164,7 +172,7 @@ final class AttributeCalls {
         if (mount.nodes().path(node).isPresent()) modify(node, change -> change.setDurable(true));
     }
 
-    /** Access control lists would have no effect, and the kernel asks for them often. */
+    /** Rejects {@code system.*} attributes: ACLs would have no effect, and the kernel queries them often. */
     private static void requireSupported(String name) throws ErrnoException {
         if (name.startsWith("system.")) throw new ErrnoException(Errno.EOPNOTSUPP, name + " is not supported");
     }

@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
-/** Lists directories, a page after the other. Safe for all threads. */
+/** Handles directory listing requests, one page at a time. Thread-safe. */
 final class DirectoryCalls {
     private static final byte[] SELF = {'.'};
     private static final byte[] PARENT = {'.', '.'};
@@ -30,7 +30,7 @@ final class DirectoryCalls {
     private final MountContext mount;
     private final OpenInodes files;
     private final DirectoryTimes times;
-    /** Paths that are not shown. */
+    /** Matches paths to omit from listings. */
     private final Predicate<String> hidden;
     private final AtomicLong lastHandle;
     private final Map<Long, Listing> listings = new ConcurrentHashMap<>();
@@ -40,14 +40,14 @@ final class DirectoryCalls {
         this.files = files;
         this.times = times;
         this.hidden = hidden;
-        // Handles of an earlier process may still be in use.
+        // Handles issued by a previous process may still be in use.
         this.lastHandle = new AtomicLong(mount.now());
     }
 
     void open(FuseRequest request, FuseResponse response) {
         long handle = lastHandle.incrementAndGet();
         listings.put(handle, new Listing(mount));
-        // While changes are followed, the kernel is told when a name comes or goes.
+        // While the change subscription is active, the kernel is notified when an entry is added or removed.
         Inode directory = mount.nodes().get(request.node());
         long epoch = mount.freshness().epoch();
         boolean isKept = directory.contentStamp() == epoch;
@@ -60,7 +60,7 @@ final class DirectoryCalls {
         listings.remove(request.longAt(0));
     }
 
-    /** Offsets: 0 and 1 for the directory and its parent, then the entries from 2 on. */
+    /** Reads a page of a directory. Offsets 0 and 1 are the directory and its parent; entries start at 2. */
     void read(FuseRequest request, FuseResponse response, boolean withAttributes) throws IOException {
         Inode directory = mount.nodes().get(request.node());
         Listing listing = listings.computeIfAbsent(request.longAt(0), opened -> new Listing(mount));
@@ -81,7 +81,8 @@ final class DirectoryCalls {
                     try {
                         entry = path.isEmpty() ? Optional.empty() : listing.at(path, offset - 2);
                     } catch (IOException failed) {
-                        // Look-ups of names are counted. The next request fails then.
+                        // Lookups were counted for the entries added so far, so return them. The next request will
+                        // fail.
                         if (offset > request.longAt(8)) return;
                         throw failed;
                     }
@@ -102,18 +103,18 @@ final class DirectoryCalls {
         FileAttributes seen = mount.attributes().of(entry);
         Optional<Inode> known = mount.nodes().find(directory, entry.getName());
         boolean isOther = known.isPresent() && known.get().attributes().inode() != seen.inode();
-        // The name may belong to another file by now. Without a node the kernel takes only the name.
+        // The name may refer to a different file by now. Without a node ID, the kernel uses only the name.
         if (isOther || (known.isEmpty() && mount.freshness().isNameChangedSince(directory, entry.getName(), mark))) {
             return response.putName(name, next, seen, room, withAttributes, 0, 0, 0);
         }
         FileAttributes now = known.isEmpty() ? seen : current(known.get(), seen, mark);
         if (!withAttributes) return response.putName(name, next, now, room, false, 0, 0, 0);
         int before = response.bytes();
-        // The node counts a look-up, so it is taken only if the name has room.
+        // Acquiring the node increments its lookup count, so first check that the entry fits.
         if (!response.putName(name, next, now, room, true, Inode.ROOT, 0, 0)) return false;
         response.shorten(before);
         Inode node = mount.nodes().look(directory, new String(name, UTF_8), now);
-        // What is only here is no answer of the filer.
+        // Local attributes did not come from the filer, so they must not be cached.
         long valid = now == seen || seen.isDirectory() ? mount.freshness().accept(node, now, mark) : 0;
         return response.putName(name, next, node.attributes(), room, true, node.id(), mount.freshness().validNanos(mark), valid);
     }

@@ -12,14 +12,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Times of directories whose names have changed. Programs here see them at once. The filer gets them once a second, as many names can
- * change in that time. Safe for all threads.
+ * Tracks the timestamps of directories whose entries have changed. Local applications see them immediately; they are
+ * flushed to the filer once a second, since many entries can change in that time. Thread-safe.
  */
 final class DirectoryTimes {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryTimes.class);
 
     private final MountContext mount;
-    /** Guarded by itself. */
     @GuardedBy("itself")
     private final Map<Inode, Long> changed = new HashMap<>();
 
@@ -27,7 +26,7 @@ final class DirectoryTimes {
         this.mount = mount;
     }
 
-    /** A name was made or deleted in a directory, or moved. */
+    /** Records that an entry in a directory was created, deleted or renamed. */
     void changed(Inode directory, String name) {
         long now = mount.now();
         synchronized (changed) {
@@ -39,7 +38,7 @@ final class DirectoryTimes {
         mount.freshness().nameChanged(directory, name);
     }
 
-    /** What the filer says, with the time that it does not have yet. */
+    /** Overlays the filer's attributes with a timestamp that has not been flushed yet. */
     FileAttributes apply(Inode directory, FileAttributes sent) {
         Long time;
         synchronized (changed) {
@@ -48,7 +47,7 @@ final class DirectoryTimes {
         return time == null || time <= sent.changedNs() ? sent : sent.changedAt(time);
     }
 
-    /** Gives the times to the filer. Called by one thread. */
+    /** Flushes the timestamps to the filer. Must be called from a single thread. */
     void store() {
         Map<Inode, Long> now;
         synchronized (changed) {

@@ -20,7 +20,7 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Opens, reads and writes files. Safe for all threads. */
+/** Handles requests that open, read and write files. Thread-safe. */
 final class FileCalls {
     private static final int PERMISSIONS = 07777;
     private static final int SEEK_DATA = 3;
@@ -57,7 +57,7 @@ final class FileCalls {
             try {
                 open(node, flags, request.intAt(12), response);
             } catch (IOException | RuntimeException failed) {
-                // The kernel does not get the node.
+                // The kernel never receives the node, so undo the lookup.
                 mount.nodes().forget(node.id(), 1);
                 throw failed;
             }
@@ -70,7 +70,7 @@ final class FileCalls {
 
     private void open(Inode node, int flags, int moreFlags, FuseResponse response) throws IOException {
         if ((flags & OpenFlags.ACCESS_MODE) != 0) files.requireStorable();
-        // A request that comes again must not count twice.
+        // A retried request must not be counted twice.
         if ((flags & OpenFlags.TRUNCATE) != 0) MustWaitException.check();
         Freshness.Mark mark = mount.freshness().mark();
         Optional<OpenInode> known = files.find(node);
@@ -81,14 +81,18 @@ final class FileCalls {
         if ((flags & OpenFlags.TRUNCATE) != 0) file.resize(0, (moreFlags & OpenFlags.KILL_PRIVILEGES_BY_OPEN) != 0);
     }
 
-    /** Opens a file of which the filer has everything. @param before from before that was known */
+    /**
+     * Opens a file that has no uncommitted changes.
+     *
+     * @param before a mark taken before that was determined
+     */
     private OpenInode openStored(Inode node, int flags, Freshness.Mark before, FuseResponse response) throws IOException {
         Freshness.Mark mark = before;
         Entry entry = current(node, flags);
         OpenInode file = files.open(node, entry);
         try {
             if (mount.freshness().isChangedSince(node, mark)) {
-                // It was changed meanwhile. From now on whoever changes it finds it open, and tells it.
+                // It changed concurrently. From now on, any writer finds the file open and updates it directly.
                 mark = mount.freshness().mark();
                 entry = current(node, flags);
             }
@@ -104,7 +108,7 @@ final class FileCalls {
         return file;
     }
 
-    /** Others may have changed the file since it was looked up. */
+    /** Fetches the current entry, since another client may have changed the file after it was looked up. */
     private Entry current(Inode node, int flags) throws IOException {
         MustWaitException.check();
         mount.renames().readLock().lock();
@@ -163,7 +167,7 @@ final class FileCalls {
         response.putLong(file(request).seek(request.longAt(8), request.intAt(16) == SEEK_DATA));
     }
 
-    /** Makes a file long enough. Space itself is not reserved, because chunks are written anew. */
+    /** Extends a file to the requested length. No space is reserved, because every write creates new chunks. */
     void allocate(FuseRequest request) throws IOException {
         if (request.intAt(24) != 0) throw new ErrnoException(Errno.EOPNOTSUPP, "hole punching is not supported");
         long end = request.longAt(8) + request.longAt(16);

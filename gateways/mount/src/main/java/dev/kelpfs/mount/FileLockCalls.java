@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Locks of files and parts of files, which the filer keeps, so that they hold in all mounts. Who gets a lock sees what others wrote before
- * they gave it up. Safe for all threads.
+ * Handles whole-file and byte-range locks. The filer keeps them, so they apply across all mounts. A process that
+ * acquires a lock sees everything that previous holders wrote before releasing it. Thread-safe.
  *
  * <p>Source: docs/protocol/filer.md, File locks. See {@code struct fuse_lk_in}.
  */
@@ -45,7 +45,11 @@ final class FileLockCalls {
     private final HeldLocks held = new HeldLocks();
     private final long session;
 
-    /** @param session a random number for this mount */
+    /**
+     * Creates the handler.
+     *
+     * @param session a random ID for this mount
+     */
     FileLockCalls(MountContext mount, OpenInodes files, long session) {
         this.mount = mount;
         this.files = files;
@@ -56,7 +60,7 @@ final class FileLockCalls {
         long end = request.longAt(24);
         return PosixLockRange.newBuilder().setSid(session).setOwner(request.longAt(8)).setPid(request.intAt(36))
                 .setStart(request.longAt(16)).setEnd(end == LAST_OF_KERNEL ? LAST_OF_FILER : end)
-                // 0, 1 and 2 of the kernel are 1, 2 and 3 of the filer.
+                // The kernel's lock types 0, 1 and 2 map to the filer's 1, 2 and 3.
                 .setType(request.intAt(32) + 1).setIsFlock((request.intAt(40) & IS_FLOCK) != 0).build();
     }
 
@@ -92,10 +96,10 @@ final class FileLockCalls {
         try {
             take(key, range, waits);
         } catch (InterruptedException | IOException ended) {
-            // A request to the filer fails, too, when its thread is interrupted.
+            // Interrupting the thread also fails an in-flight filer request.
             boolean isGivenUp = Thread.interrupted() || ended instanceof InterruptedException;
             if (!isGivenUp) throw (IOException) ended;
-            // It may have been granted meanwhile.
+            // The lock may have been granted in the meantime.
             ask(PosixLockOp.UNLOCK, key, range);
             throw new ErrnoException(Errno.EINTR, "interrupted while waiting for a lock");
         }
@@ -109,13 +113,17 @@ final class FileLockCalls {
         for (long pause = FIRST_WAIT_MILLIS; ; pause = Math.min(MOST_WAIT_MILLIS, pause * 2)) {
             PosixLockResponse answer = ask(PosixLockOp.TRY_LOCK, key, range);
             if (answer.getGranted()) return;
-            // Neither granted nor refused: the filer has just started, and waits for the locks of before.
+            // Neither granted nor conflicting means that the filer just started and is waiting for locks to be
+            // reclaimed.
             if (answer.getHasConflict() && !waits) throw new ErrnoException(Errno.EAGAIN, "the lock is held by another owner");
             mount.ticker().sleep(Duration.ofMillis(pause));
         }
     }
 
-    /** Others have changed the file perhaps, and their changes may still be on the way. */
+    /**
+     * Refreshes the file after locking, since another client may have changed it and the notification may still be in
+     * flight.
+     */
     private void refresh(Inode node, KernelCache kernel) throws IOException {
         Optional<OpenInode> open = files.find(node);
         Optional<String> path = mount.nodes().path(node);
@@ -142,9 +150,9 @@ final class FileLockCalls {
     }
 
     /**
-     * A program has closed a file, so its locks end.
+     * Releases an owner's locks when a file is closed.
      *
-     * @param isFlock true for the locks of the open file ({@code flock}), false for those of the program ({@code fcntl})
+     * @param isFlock true for locks of the open file ({@code flock}), false for locks of the process ({@code fcntl})
      */
     void release(Inode node, long owner, boolean isFlock) throws IOException {
         if (!held.has(node.id(), owner, isFlock)) return;
@@ -154,7 +162,7 @@ final class FileLockCalls {
         held.remove(node.id(), all);
     }
 
-    /** Tells the filer that the programs still run, and which locks they have. Called every few seconds. */
+    /** Renews all held locks with the filer. Called every few seconds. */
     void keepAlive() {
         for (Map.Entry<String, List<PosixLockRange>> file : held.all().entrySet()) {
             try {

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes each request to the class that knows it. Safe for all threads. */
+/** Dispatches each FUSE request to its handler. Thread-safe. */
 record FileSystemCalls(
         InodeTable nodes, NameCalls names, AttributeCalls attributes, DirectoryCalls directories, FileCalls files, FileLockCalls locks,
         Supplier<KernelCache> kernel)
@@ -59,7 +59,7 @@ record FileSystemCalls(
             case Operation.SETLK -> locks.set(request, false, kernel.get());
             case Operation.SETLKW -> locks.set(request, true, kernel.get());
             case Operation.DESTROY -> { }
-            // The kernel does without, and does not ask again.
+            // On ENOSYS the kernel falls back and does not send the operation again.
             default -> throw new ErrnoException(Errno.ENOSYS, "unsupported operation " + request.operation());
         }
     }

@@ -6,9 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The locks that programs here hold at the filer, so that they can be restored after it was restarted. Safe for all threads. */
+/**
+ * Tracks the locks that local processes hold on the filer, so that they can be reclaimed after a filer restart.
+ * Thread-safe.
+ */
 final class HeldLocks {
-    /** What the filer calls a file stays while it is locked, also if it is renamed. */
+    /** The locks on one file. Its lock key stays fixed while it is locked, even if the file is renamed. */
     private static final class OfFile {
         final String key;
         final List<PosixLockRange> ranges = new ArrayList<>();
@@ -20,7 +23,11 @@ final class HeldLocks {
 
     private final Map<Long, OfFile> files = new HashMap<>();
 
-    /** The name under which a file is locked. @param usual for a file that is not locked yet */
+    /**
+     * Returns the key under which a file is locked.
+     *
+     * @param defaultKey the key to use if the file is not locked yet
+     */
     synchronized String key(long node, String usual) {
         OfFile file = files.get(node);
         return file == null ? usual : file.key;
@@ -44,14 +51,14 @@ final class HeldLocks {
         if (file.ranges.isEmpty()) files.remove(node);
     }
 
-    /** All locks, by the names of the files. */
+    /** Returns all locks, by lock key. */
     synchronized Map<String, List<PosixLockRange>> all() {
         Map<String, List<PosixLockRange>> all = new HashMap<>();
         for (OfFile file : files.values()) all.put(file.key, List.copyOf(file.ranges));
         return all;
     }
 
-    /** Takes a range out of the locks of its owner. Both ends are inclusive and unsigned. */
+    /** Removes a range from its owner's locks. Both ends are inclusive and unsigned. */
     private static void cut(List<PosixLockRange> locks, PosixLockRange range) {
         List<PosixLockRange> rest = new ArrayList<>();
         locks.removeIf(lock -> {

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the kernel read files in larger pieces than the 128 KiB of its own, which saves seven of eight requests. Only root may change that;
- * others go without.
+ * Raises the kernel's read-ahead from its default of 128 KiB, which eliminates seven out of eight requests. This
+ * requires root; other users keep the default.
  */
 final class KernelReadAhead {
     private static final Logger LOG = LoggerFactory.getLogger(KernelReadAhead.class);
@@ -39,9 +39,10 @@ final class KernelReadAhead {
     }
 
     /**
-     * The number of the device of a mounted directory, such as {@code 0:57}; empty if it is not mounted.
+     * Returns the device number of a mount point, such as {@code 0:57}, or an empty string if it is not mounted.
      *
-     * @param mounts lines with the number in the third column and the directory in the fifth, where a space is {@code \040}. See proc(5)
+     * @param mounts mountinfo lines, with the device number in the third column and the mount point in the fifth, where
+     *     a space is written as {@code \040}; see proc(5)
      */
     static String device(String mounts, String directory) {
         String device = "";

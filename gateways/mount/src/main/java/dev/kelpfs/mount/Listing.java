@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The entries of an open directory by their number. Only one page is in memory, and the last name of each. For one thread at a time. */
+/**
+ * Provides indexed access to the entries of an open directory. Keeps only the current page in memory, plus the last
+ * name of each page. Not thread-safe.
+ */
 final class Listing {
     private static final int PAGE = 1024;
 
@@ -23,18 +26,18 @@ final class Listing {
         this.mark = mount.freshness().mark();
     }
 
-    /** From before the filer was asked for the current page. */
+    /** Returns the mark taken before the current page was fetched. */
     Freshness.Mark mark() {
         return mark;
     }
 
-    /** @return empty behind the last entry */
+    /** Returns the entry at an index, or empty past the last entry. */
     Optional<Entry> at(String directory, long index) throws IOException {
         int wanted = (int) (index / PAGE);
-        // A program that begins anew wants the names of now.
+        // Refetch at index 0: an application that rewinds expects the current contents.
         if (wanted != number || index == 0) {
             while (wanted > lastNames.size()) {
-                // It was opened when another process served the directory.
+                // Catch up on a directory that was opened under a previous mount process.
                 List<Entry> skipped = mount.remote().list(directory, lastNames.isEmpty() ? "" : lastNames.getLast(), PAGE);
                 if (skipped.size() < PAGE) return Optional.empty();
                 lastNames.add(skipped.getLast().getName());

@@ -38,15 +38,15 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A directory of this machine that shows the files of a filer. It serves them until it is closed. */
+/** Mounts a filer's files at a local directory and serves them until closed. */
 public final class Mount implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Mount.class);
-    /** Users know mounts by this type, in {@code fstab} and in scripts. */
+    /** The file system type that users refer to in {@code fstab} and scripts. */
     private static final String TYPE = "seaweedfs";
     private static final Set<String> SYSTEM = Set.of("/topics", "/etc");
     private static final Duration STORE_PERIOD = Duration.ofSeconds(1);
     private static final int IDS_IN_SECOND_BITS = 22;
-    /** The filer drops locks of mounts that are silent for 15 seconds. */
+    /** Lock renewal interval. The filer drops a mount's locks after 15 seconds without a renewal. */
     private static final int LOCK_SECONDS = 4;
 
     private final KernelConnection kernel;
@@ -57,7 +57,7 @@ public final class Mount implements AutoCloseable {
     private final ExecutorService threads;
     private final NodeLog log;
     private final PeriodicTask storing;
-    /** Of {@link #storing} alone, like the next. Whether there is something that an earlier mount could not store. */
+    /** Whether a previous mount left uncommitted changes. Confined to {@link #flushTask}, as is the next field. */
     private boolean isLeft = true;
     private int second;
 
@@ -78,10 +78,10 @@ public final class Mount implements AutoCloseable {
     /**
      * Mounts a directory.
      *
-     * @param filer stays open as long as the mount
-     * @param random for inodes and ids
-     * @param restart what serves the directory when this process is killed
-     * @throws IOException if the filer does not answer, or the directory cannot be mounted
+     * @param filer the filer client, which must stay open for the lifetime of the mount
+     * @param random the source of inode numbers and IDs
+     * @param restart specifies what takes over the mount if this process is killed
+     * @throws IOException if the filer does not respond or the directory cannot be mounted
      */
     public static Mount open(
             FilerClient filer, MountOptions options, Disk disk, InstantSource clock, Ticker ticker, RandomGenerator random, Restart restart)
@@ -90,15 +90,16 @@ public final class Mount implements AutoCloseable {
         Entry root = restart.isRestarted() ? awaitDirectory(filer, options, clock, ticker) : directory(filer, options, clock);
         Path record = options.unstored().resolveSibling(options.unstored().getFileName() + ".nodes");
         List<KnownNode> known = restart.hasConnection() ? NodeLog.read(disk, record) : List.of();
-        // Ids rise from one process to the next, as none makes so many in a second.
+        // IDs increase across restarts, because no process allocates this many per second.
         InodeTable nodes = new InodeTable(options.path(), attributes.of(root), clock.instant().getEpochSecond() << IDS_IN_SECOND_BITS);
         ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("mount-data-", 0).factory());
-        // Requests come as soon as it is mounted.
+        // Requests start arriving as soon as the directory is mounted.
         CompletableFuture<KernelCache> mounted = new CompletableFuture<>();
         MountContext mount = new MountContext(new ClusterFiles(filer, options.placement(), random.nextInt(1, Integer.MAX_VALUE)), nodes,
                 attributes, new ReentrantReadWriteLock(), clock, ticker,
                 new Freshness(ticker, options.validNanos()), NodeLog.create(disk, record), threads, options.chunkBytes(),
-                // The kernel takes that only when no request on the same page is open, so the thread of a request must not wait for it.
+                // The kernel blocks an invalidation while a request on the same page is outstanding, so request threads
+                // must not wait for it.
                 node -> mounted.thenAcceptAsync(kernel -> kernel.forgetContent(node.id()), threads));
         UnstoredChanges unstored = new UnstoredChanges(disk, options.unstored());
         unstored.load();
@@ -119,7 +120,7 @@ public final class Mount implements AutoCloseable {
                 mount, kernel, files, unstored, times, locks, CacheInvalidator.start(mount, files, kernel), threads);
     }
 
-    /** Programs that use the directory wait meanwhile. */
+    /** Retries until the filer responds. Applications that use the mount block in the meantime. */
     private static Entry awaitDirectory(FilerClient filer, MountOptions options, InstantSource clock, Ticker ticker) throws IOException {
         while (true) {
             try {
@@ -167,7 +168,7 @@ public final class Mount implements AutoCloseable {
         }
     }
 
-    /** What an earlier mount could not store. */
+    /** Commits the changes that a previous mount left behind, and returns whether none remain. */
     private static boolean storeLeft(MountContext mount, UnstoredChanges unstored) {
         try {
             return unstored.storeAll(mount);
@@ -177,18 +178,18 @@ public final class Mount implements AutoCloseable {
         }
     }
 
-    /** Waits until the directory is unmounted, by anybody. */
+    /** Waits until the directory is unmounted, by this or any other process. */
     public void awaitUnmounted() throws InterruptedException {
         kernel.awaitUnmounted();
     }
 
-    /** Unmounts a directory whose mount process has ended, so that it can be mounted again. */
+    /** Unmounts a directory whose mount process has died, so that it can be mounted again. */
     public static void freeDeadMount(String directory) throws IOException {
         MountPoint place = new MountPoint(directory, "", TYPE, false, false);
         if (place.isDead()) place.unmount();
     }
 
-    /** Stores what programs have written, and unmounts the directory, also while they use it. */
+    /** Commits pending writes and unmounts the directory, even if it is in use. */
     @Override
     public void close() throws IOException {
         storing.stop();
@@ -207,7 +208,7 @@ public final class Mount implements AutoCloseable {
         });
     }
 
-    /** Runs what must wait for servers, for which requests have virtual threads. */
+    /** Runs blocking work on a virtual thread, as requests do, and waits for it. */
     private static void await(Runnable work) {
         Thread working = Thread.ofVirtual().start(work);
         try {

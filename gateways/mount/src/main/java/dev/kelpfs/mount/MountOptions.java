@@ -5,17 +5,17 @@ import dev.kelpfs.mount.filer.IdMap;
 import java.nio.file.Path;
 
 /**
- * How files are mounted.
+ * Mount options.
  *
- * @param path directory at the filer; made if it is missing
- * @param directory absolute path of the local directory
- * @param source what {@code df} shows
- * @param placement of new data; what is empty in it is left to the filer's rules
- * @param chunkBytes most bytes of a new chunk
- * @param validNanos how long names and attributes are used without asking, while changes of others are followed
- * @param writeBytes memory for what programs write, until volume servers have it
- * @param showsSystem whether the filer's own directories are listed
- * @param unstored local directory for what the cluster cannot take; of this mount alone
+ * @param path the directory on the filer; created if missing
+ * @param directory the absolute path of the local mount point
+ * @param source the source that {@code df} shows
+ * @param placement the placement of new data; empty fields fall back to the filer's rules
+ * @param chunkBytes the maximum size of a new chunk
+ * @param validNanos how long entries and attributes are cached while the change subscription is active
+ * @param writeBytes memory for buffering writes until they reach the volume servers
+ * @param showsSystem whether the filer's system directories are listed
+ * @param unstored local directory for writes that the cluster cannot accept; exclusive to this mount
  */
 public record MountOptions(
         String path, String directory, String source, Placement placement, int chunkBytes, long writeBytes, boolean allowsOthers,

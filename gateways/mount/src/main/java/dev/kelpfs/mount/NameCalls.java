@@ -23,14 +23,14 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Finds, creates, deletes and moves names. Safe for all threads. */
+/** Handles requests that look up, create, delete and rename directory entries. Thread-safe. */
 final class NameCalls {
     private static final int PERMISSIONS = 07777;
     private static final int SYMLINK_MODE = FileModes.SYMLINK | 0777;
     private static final int NO_REPLACE = 1;
     private static final int EXCHANGE = 2;
     private static final int LINK_ID_BYTES = 16;
-    /** Of a name that others give to one file after the other. */
+    /** Maximum lookup retries for a name that keeps being replaced. */
     private static final int MOST_QUESTIONS = 5;
 
     private final MountContext mount;
@@ -45,7 +45,11 @@ final class NameCalls {
         this.random = random;
     }
 
-    /** Absolute path at the filer. Hold the lock of renames while it is used. @throws ErrnoException ENOENT if it was deleted */
+    /**
+     * Returns the absolute path on the filer. The caller must hold the rename lock while using it.
+     *
+     * @throws ErrnoException ENOENT if the node was deleted
+     */
     private String path(Inode node) throws ErrnoException {
         return mount.nodes().path(node).orElseThrow(() -> new ErrnoException(Errno.ENOENT, "the directory was deleted"));
     }
@@ -55,7 +59,7 @@ final class NameCalls {
         return path.equals("/") ? "/" + name : path + "/" + name;
     }
 
-    /** A call with paths, while nothing is renamed. */
+    /** A path-based call that runs while renames are blocked. */
     @FunctionalInterface
     interface WithPaths<T> {
         T run() throws IOException;
@@ -89,13 +93,13 @@ final class NameCalls {
         else respond(directory, name, entry.get(), mark, response);
     }
 
-    /** Whether the name may belong to another file by now, which must not lose it. */
+    /** Returns whether the name may now refer to a different file, whose mapping must not be overwritten. */
     private boolean isReplacedSince(Inode directory, String name, Entry entry, Freshness.Mark mark) {
         return mount.freshness().isNameChangedSince(directory, name, mark) && mount.nodes().find(directory, name)
                 .filter(node -> node.attributes().inode() != mount.attributes().of(entry).inode()).isPresent();
     }
 
-    /** Answers with an entry that the filer has just sent. */
+    /** Responds with an entry just received from the filer. */
     private Inode respond(Inode directory, String name, Entry entry, Freshness.Mark mark, FuseResponse response) throws IOException {
         FileAttributes sent = mount.attributes().of(entry);
         Inode node = mount.nodes().look(directory, name, sent);
@@ -106,7 +110,10 @@ final class NameCalls {
         return node;
     }
 
-    /** The entry of a new file that belongs to the caller, or to the group of the directory if that says so. */
+    /**
+     * Builds the entry for a new file owned by the caller. It inherits the directory's group if the directory is
+     * setgid.
+     */
     private Entry.Builder made(Inode directory, FuseRequest request, int mode) {
         long now = mount.now();
         long seconds = Math.floorDiv(now, EpochNanos.PER_SECOND);
@@ -123,7 +130,7 @@ final class NameCalls {
                         .setAtime(seconds).setAtimeNs(nanos));
     }
 
-    /** Creates a name; if somebody was faster, the result says so. */
+    /** Creates an entry. The result indicates whether another client created it first. */
     Created create(Inode directory, String name, FuseRequest request, int mode) throws IOException {
         Entry entry = made(directory, request, mode).build();
         return create(directory, name, entry);
@@ -206,7 +213,10 @@ final class NameCalls {
         times.changed(directory, name);
     }
 
-    /** Others may have given the name to another file, and the news of that is still on its way. */
+    /**
+     * Returns whether an entry is the node's file. Another client may have replaced it, with the notification still in
+     * flight.
+     */
     private boolean isFile(Entry there, Optional<Inode> node) {
         return node.isPresent() && mount.attributes().of(there).inode() == node.get().attributes().inode();
     }
@@ -222,7 +232,11 @@ final class NameCalls {
         }
     }
 
-    /** @param names where the two names begin in the request */
+    /**
+     * Renames or exchanges entries.
+     *
+     * @param namesOffset the offset of the two names in the request
+     */
     void rename(FuseRequest request, int flags, int names) throws IOException {
         if ((flags & ~(NO_REPLACE | EXCHANGE)) != 0) throw new ErrnoException(Errno.EINVAL, "unsupported rename flags " + flags);
         Inode from = mount.nodes().get(request.node());
@@ -236,7 +250,7 @@ final class NameCalls {
             if ((flags & EXCHANGE) != 0) exchange(from, name, to, newName);
             else replaced = rename(from, name, to, newName, (flags & NO_REPLACE) == 0);
         } finally {
-            // Before the lock of a file is taken: who stores a file takes them in the other order.
+            // Release before taking a file's lock: committing a file acquires the two in the opposite order.
             mount.renames().writeLock().unlock();
         }
         if (replaced.isPresent()) files.orphaned(replaced.get().node, replaced.get().file, replaced.get().entry);
@@ -244,7 +258,7 @@ final class NameCalls {
         times.changed(to, newName);
     }
 
-    /** A file that has lost its last name to another one while programs have it open. */
+    /** An open file whose last link was replaced by a rename. */
     private record Replaced(Inode node, OpenInode file, Entry entry) {}
 
     private Optional<Replaced> rename(Inode from, String name, Inode to, String newName, boolean replaces) throws IOException {
@@ -260,7 +274,7 @@ final class NameCalls {
         return orphan.map(entry -> new Replaced(target.orElseThrow(), open.orElseThrow(), entry));
     }
 
-    /** The filer has changed its times. */
+    /** Expires a renamed node's attributes, because the filer has updated its timestamps. */
     private void moved(Inode node) {
         node.expire(mount.ticker().nanos());
         mount.freshness().changedHere(node);

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds what programs had open, or stood in, when an earlier process of the mount was killed. What it does not find is stale for them. For
- * one thread, once.
+ * Restores the open files and working directories of applications after a previous mount process was killed. Anything
+ * it cannot find becomes stale for them. Single-use and not thread-safe.
  */
 final class Resumption {
     private static final Logger LOG = LoggerFactory.getLogger(Resumption.class);
@@ -29,14 +29,18 @@ final class Resumption {
         this.files = files;
     }
 
-    /** @param known by the earlier process */
+    /**
+     * Restores the nodes.
+     *
+     * @param known the nodes recorded by the previous process
+     */
     static void run(MountContext mount, OpenInodes files, List<KnownNode> known) {
         Resumption resumption = new Resumption(mount, files);
         for (KnownNode node : known) resumption.waiting.put(node.id(), node);
         for (KnownNode node : known) resumption.adopt(node.id());
     }
 
-    /** Directories come before what is in them. */
+    /** Adopts a node, parents first. */
     private void adopt(long id) {
         KnownNode known = waiting.remove(id);
         if (known == null) return;

@@ -1,9 +1,10 @@
 /**
- * Mounts the files of a filer as a directory of this machine. Start at {@link dev.kelpfs.mount.Mount}.
+ * Mounts a filer's files as a local directory. Start at {@link dev.kelpfs.mount.Mount}.
  *
- * <p>Each class of calls has a file of its own, such as {@link dev.kelpfs.mount.NameCalls}. The kernel checks permissions.
+ * <p>Each group of operations has its own class, such as {@link dev.kelpfs.mount.NamespaceCalls}. Permissions are
+ * checked by the kernel.
  *
- * <p>Source: docs/mount.md, What programs can rely on.
+ * <p>Source: docs/mount.md, Guarantees.
  */
 @NullMarked
 package dev.kelpfs.mount;

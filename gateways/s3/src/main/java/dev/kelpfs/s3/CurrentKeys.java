@@ -7,7 +7,7 @@ import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.signature.KeyHolders;
 import java.io.UncheckedIOException;
 
-/** The access keys of users and of sessions; refusals have the codes of S3. */
+/** Looks up user and session access keys, reporting failures with S3 error codes. */
 record CurrentKeys(StoredIdentities identities) implements KeyHolders {
     @Override
     public KeyHolder find(String accessKeyId, String sessionToken) {
@@ -26,7 +26,7 @@ record CurrentKeys(StoredIdentities identities) implements KeyHolders {
 
     @Override
     public void used(KeyHolder holder) {
-        // Sessions have a new key each time.
+        // Skip sessions, which each have a new key.
         if (isKnown(holder.key().id(), "")) identities.uses().note(holder.key().id());
     }
 

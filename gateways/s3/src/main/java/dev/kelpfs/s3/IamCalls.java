@@ -30,34 +30,34 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Calls of IAM, STS and SNS, which clients send to the same address as those of S3: {@code POST /} with a form. The signature names the
- * service. Safe for all threads.
+ * Handles IAM, STS and SNS calls, which clients send to the S3 endpoint as a form {@code POST /}. The signature
+ * identifies the service. Thread-safe.
  *
  * <p>Source: docs/protocol/iam.md, Calls.
  */
 record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Authorizer access, InstantSource clock) {
     private static final int MOST_BYTES = 256 << 10;
-    /** Longer ones have policies, whose check would hold up others on an event loop. */
+    /** Larger STS calls contain policies, whose validation would stall the event loop. */
     private static final int MOST_BYTES_OF_STS = 4 << 10;
     private static final String VERSION_OF_STS = "2011-06-15";
 
-    /** Whether a request is such a call, and not one of S3. */
+    /** Returns whether a request is an IAM, STS or SNS call rather than an S3 request. */
     static boolean isOne(Request request, ObjectAddress address) {
         boolean isForm = !request.header("content-type").orElse("").startsWith("multipart/");
         return request.method().equals(HttpMethod.POST) && !address.hasBucket() && isForm;
     }
 
-    /** Whether this is a signed call of STS, which seldom needs more than what is in memory. */
+    /** Returns whether a request is a signed STS call, which can usually be served from memory. */
     static boolean isOfSts(Request request) {
         return request.method().equals(HttpMethod.POST) && request.rawQuery().isEmpty() && request.contentLength() <= MOST_BYTES_OF_STS
                 && request.header("authorization").orElse("").contains("/sts/aws4_request");
     }
 
     /**
-     * Answers a call, also if it is refused: clients of these services understand no errors of S3.
+     * Handles a call, including its error responses, because clients of these services cannot parse S3 errors.
      *
-     * @param unsigned who calls without a signature; a stranger has no rights
-     * @param isOpen whether unsigned calls are served as those of an administrator
+     * @param unsigned the identity for unsigned calls; an anonymous caller has no permissions
+     * @param isOpen whether unsigned calls are treated as coming from an administrator
      */
     Response respond(Request request, QueryParameters query, RequestContext exchange, Identity unsigned, boolean isOpen)
             throws IOException {

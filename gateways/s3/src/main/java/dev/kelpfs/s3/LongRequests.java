@@ -22,12 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps connections alive while a copy of a large object or the completion of an upload takes long: clients and proxies give up after
- * a minute without a byte, some after half of it. What ends before that has its own status. Otherwise the response begins with status
- * 200 and the XML declaration. Blanks follow until the operation has ended, and then its document, which is an {@code Error} if it
- * failed. Safe for all threads.
+ * Keeps the connection alive during a slow copy or multipart completion, because clients and proxies time out after 60
+ * seconds without data, some after 30. An operation that finishes sooner returns its real status. Otherwise the
+ * response starts with status 200 and the XML declaration, followed by spaces until the operation ends, and then the
+ * result document, which is an {@code Error} on failure. Thread-safe.
  *
- * <p>Source: docs/protocol/s3.md, Long operations.
+ * <p>Source: docs/protocol/s3.md, Long-running operations.
  */
 final class LongRequests {
     private static final Logger LOG = LoggerFactory.getLogger(LongRequests.class);
@@ -38,22 +38,27 @@ final class LongRequests {
     private final Duration silence;
     private final S3Errors errors;
 
-    /** @param silence longest time without a byte to the client, once the response has begun; it begins after twice as long */
+    /**
+     * Creates the handler.
+     *
+     * @param keepAliveInterval the maximum time between bytes once the response has started; it starts after twice this
+     *     interval
+     */
     LongRequests(Duration silence, S3Errors errors) {
         this.silence = silence;
         this.errors = errors;
     }
 
-    /** Whether the operation of this request may take long. Never true for reads, which can be handled on an event loop. */
+    /** Returns whether a request may be long-running. Never true for reads, which can be handled on an event loop. */
     static boolean mayBe(Request request) {
         return (request.method().equals(HttpMethod.PUT) && request.headers().contains("x-amz-copy-source"))
                 || (request.method().equals(HttpMethod.POST) && request.rawQuery().contains("uploadId="));
     }
 
     /**
-     * Handles a request on a thread of its own. The operation goes on if the client leaves.
+     * Handles a request on a dedicated thread. The operation continues if the client disconnects.
      *
-     * @param early says when the response may begin
+     * @param early signals when the response may start
      */
     Response run(Request request, EarlyResponse early, Callable<Response> handling) throws Exception {
         FutureTask<Response> work = new FutureTask<>(handling);
@@ -68,7 +73,7 @@ final class LongRequests {
         }
     }
 
-    /** Empty if it takes longer. */
+    /** Waits for the result; returns empty on timeout. */
     private static Optional<Response> await(Future<Response> work, Duration limit) throws Exception {
         try {
             return Optional.of(work.get(limit.toNanos(), TimeUnit.NANOSECONDS));

@@ -8,13 +8,13 @@ import dev.kelpfs.s3.protocol.BucketHosts;
 import dev.kelpfs.s3.protocol.S3Error;
 
 /**
- * Answers what clients and health checks made for MinIO ask below {@code /minio/}: whether the cluster is well, and its administration,
- * which is not here. If there is a bucket of this name, its objects are there instead. Safe for all threads.
+ * Handles the paths under {@code /minio/} that MinIO clients and probes request: health checks, and the admin API,
+ * which is not supported. If a bucket named {@code minio} exists, its objects are served instead. Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Requests.
  *
  * @param readiness fails if objects cannot be served
- * @param gateway for everything else
+ * @param gateway handles all other requests
  */
 record MinioPaths(ObjectTree objects, BucketHosts hosts, BlockingHandler readiness, BlockingHandler gateway) implements BlockingHandler {
     private static final String BUCKET = "minio";

@@ -9,7 +9,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/** Remembers which permission was missing and why, so that the sender and the log can be told. For one request. */
+/** Records which permission was missing and why, for the error response and the log. Scoped to one request. */
 final class NotedPermissions implements Permissions {
     private final Permissions permissions;
     private final Identity caller;
@@ -17,7 +17,11 @@ final class NotedPermissions implements Permissions {
     private final Consumer<String> log;
     private String missing = "";
 
-    /** @param log is told why a request is refused */
+    /**
+     * Wraps a request's permissions.
+     *
+     * @param log receives the reason when a request is denied
+     */
     NotedPermissions(Permissions permissions, Identity caller, boolean isAnonymous, Consumer<String> log) {
         this.log = log;
         this.permissions = permissions;
@@ -36,7 +40,7 @@ final class NotedPermissions implements Permissions {
         return false;
     }
 
-    /** Tells the sender what it may not do, in the words of AWS. Strangers learn nothing. */
+    /** Reports the denied action to the caller in AWS's wording. Anonymous callers get no details. */
     @Override
     public void require(S3Operation operation, HttpHeaders headers, String bucket, String key) throws IOException {
         try {

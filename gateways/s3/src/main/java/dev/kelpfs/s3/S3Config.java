@@ -16,41 +16,42 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The settings of an S3 gateway.
+ * S3 gateway configuration.
  *
- * @param identities configured identities; if empty, those stored in the filer are used, and if there are none, a first
- *     key is created
- * @param hosts names below which buckets have host names of their own
- * @param https certificate and port of the gateway itself; empty for those of all servers
- * @param encryption where the key of server-side encryption comes from
- * @param buckets are created at the start if they are missing
- * @param audit where the audit log goes; empty for none
- * @param events sends the events of buckets
- * @param options what operators decide
+ * @param identities the configured identities; if empty, those stored in the filer are used, and if there are none, an
+ *     initial key is created
+ * @param hosts the domains for virtual-hosted-style bucket names
+ * @param https the gateway's own certificate and port; empty to use the settings shared by all servers
+ * @param encryption the key source for server-side encryption
+ * @param buckets buckets to create at startup if missing
+ * @param audit the audit log destination; empty to disable it
+ * @param events the targets for bucket events
+ * @param options operator-tunable behavior
  */
 public record S3Config(
         ServerSettings server, Identities identities, BucketHosts hosts, Optional<Https> https, KeySource encryption,
         List<String> buckets, Optional<AuditSettings> audit, EventTargets events, Options options) {
     /**
-     * TLS for clients. The files are read again when they change.
+     * Client-facing TLS. The files are reloaded when they change.
      *
-     * @param settings for the component {@code s3}
-     * @param port 0 if the only port is that of {@link ServerSettings}
+     * @param settings the settings of the {@code s3} component
+     * @param port the HTTPS port, or 0 to use only the port in {@link ServerSettings}
      */
     public record Https(TlsSettings settings, int port) {}
 
     /**
-     * What operators decide.
+     * Operator-tunable behavior.
      *
-     * @param signedHost the host that clients sign, if proxies do not tell it; empty for none
-     * @param allowedOrigins sites whose pages may use buckets without rules for that; may have {@code *}
-     * @param deletesFullBuckets whether DeleteBucket deletes the objects, too, unless they are locked
-     * @param createsBuckets whether an upload of an administrator creates its bucket if that is missing
-     * @param encryptsData whether all data is encrypted before it is sent to volume servers, also if the filer does not ask for it
-     * @param fileMode permissions of new objects for those who read them as files
-     * @param iam what is offered of IAM and STS
-     * @param proxies who may say what a request was before it came through a proxy
-     * @param lifecycleDay how long a day is for lifecycle rules, in whole seconds; shorter while operators try what the rules do
+     * @param signedHost the host that clients sign, if proxies do not forward it; empty if unset
+     * @param allowedOrigins origins allowed to access buckets that have no CORS rules; may contain {@code *}
+     * @param deletesFullBuckets whether DeleteBucket also deletes the objects, unless they are locked
+     * @param createsBuckets whether an administrator's upload creates a missing bucket
+     * @param encryptsData whether all data is encrypted before it is sent to volume servers, even if the filer does not
+     *     require it
+     * @param fileMode the permissions of new objects when accessed as files
+     * @param iam the IAM and STS operations to expose
+     * @param proxies the proxies whose forwarding headers are trusted
+     * @param lifecycleDay the length of a day for lifecycle rules, in whole seconds; can be shortened to test rules
      */
     public record Options(
             String signedHost, List<String> allowedOrigins, boolean deletesFullBuckets, boolean createsBuckets, boolean encryptsData,
@@ -63,7 +64,7 @@ public record S3Config(
             allowedOrigins = List.copyOf(allowedOrigins);
         }
 
-        /** With everything of IAM. */
+        /** Creates options with the full IAM API enabled. */
         public Options(
                 String signedHost, List<String> allowedOrigins, boolean deletesFullBuckets, boolean createsBuckets, boolean encryptsData,
                 int fileMode, Duration lifecycleDay, Transfers transfers) {
@@ -73,13 +74,13 @@ public record S3Config(
     }
 
     /**
-     * Limits of connections.
+     * Connection limits.
      *
-     * @param uploadBytes of all uploads in flight; 0 for no limit
-     * @param uploads in flight; 0 for no limit
-     * @param idle time after which a connection without a request is closed
-     * @param silence longest time without a byte to a client whose copy, or completion of an upload, is under way; the first may take
-     *     twice as long
+     * @param uploadBytes the maximum total bytes of in-flight uploads; 0 for no limit
+     * @param uploads the maximum number of in-flight uploads; 0 for no limit
+     * @param idle the timeout after which an idle connection is closed
+     * @param keepAliveInterval the maximum time between bytes sent to a client during a copy or multipart completion;
+     *     the first byte may take twice as long
      */
     public record Transfers(long uploadBytes, int uploads, Duration idle, Duration silence) {
         public static final Transfers UNLIMITED = new Transfers(0, 0, Duration.ofMinutes(2));

@@ -29,9 +29,9 @@ record S3Errors(RequestIds ids, BucketHosts hosts) implements ErrorResponses {
     }
 
     /**
-     * The document for an operation that fails after its response has begun with status 200. minio-go, which {@code mc} uses, does not look
-     * at the root element of the document of a copy, so it would take an error for a success without an ETag. An invalid time makes it
-     * fail; other clients ignore the time.
+     * Returns the error document for an operation that fails after its response has started with status 200. minio-go,
+     * which {@code mc} uses, ignores the root element of a copy result and would treat the error as a success without
+     * an ETag. An invalid timestamp makes it fail; other clients ignore the timestamp.
      */
     Response afterStart(Request request, Throwable failure) {
         S3Exception known = known(failure);
@@ -54,7 +54,7 @@ record S3Errors(RequestIds ids, BucketHosts hosts) implements ErrorResponses {
         return ErrorResponses.withRetry(response);
     }
 
-    /** The target of a request; that of the whole service if it has none that is valid. */
+    /** Returns a request's target, or the service root if the target is invalid. */
     private ObjectAddress address(Request request) {
         try {
             return hosts.target(request);
@@ -63,7 +63,7 @@ record S3Errors(RequestIds ids, BucketHosts hosts) implements ErrorResponses {
         }
     }
 
-    /** Status and code of the response to a failed request. */
+    /** Returns the status and error code for a failed request. */
     static Monitor.Outcome outcome(Throwable failure) {
         S3Exception known = known(failure);
         return new Monitor.Outcome(known.status(), known.error().code(), known.reason());
@@ -87,14 +87,14 @@ record S3Errors(RequestIds ids, BucketHosts hosts) implements ErrorResponses {
             case ConflictingStateException state -> S3Error.INVALID_REQUEST.failure(String.valueOf(state.getMessage()));
             case KelpException lost when !mayPass(lost) ->
                 S3Error.INTERNAL_ERROR.failure("The data cannot be read or stored; see the gateway log for details.");
-            // No filer, volume server or master could do it; clients try again after a 503.
+            // No filer, volume server or master was available; clients retry on 503.
             case KelpException unreachable -> S3Error.SERVICE_UNAVAILABLE.failure();
             case FilerException unreachable -> S3Error.SERVICE_UNAVAILABLE.failure();
             default -> S3Error.INTERNAL_ERROR.failure();
         };
     }
 
-    /** Whether the same request may succeed later, when servers are back or have less to do. */
+    /** Returns whether a retry may succeed once servers are back or less loaded. */
     private static boolean mayPass(KelpException failure) {
         int status = failure.httpStatus().orElse(0);
         return status == 429 || status == 503 || failure.reason() == KelpException.Reason.UNAVAILABLE

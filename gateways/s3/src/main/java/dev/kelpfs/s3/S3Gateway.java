@@ -46,8 +46,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Handles all requests: authenticates the sender, finds the operation, checks permissions, and calls the handler. Safe
- * for all threads.
+ * The entry point for all requests: authenticates the caller, resolves the operation, checks permissions and invokes
+ * the handler. Thread-safe.
  */
 final class S3Gateway implements BlockingHandler {
     static final AsciiString REQUEST_ID = AsciiString.cached("x-amz-request-id");
@@ -65,12 +65,12 @@ final class S3Gateway implements BlockingHandler {
     private final CorsHandlers cors;
     private final Map<S3Operation, S3Handler> handlers;
 
-    /** What every request needs, whatever its operation. */
+    /** Services that every request needs, regardless of its operation. */
     record Services(
             BucketHosts hosts, RequestLimits limits, UploadLimits uploads, LongRequests longRequests, RequestIds ids, Monitor monitor,
             MissingBuckets missing, ObjectTree objects, Optional<IamCalls> iam) {}
 
-    /** What happens before an upload of an administrator to a bucket that may be missing. */
+    /** Hook that runs before an administrator uploads to a bucket that may not exist. */
     @FunctionalInterface
     interface MissingBuckets {
         void provide(String bucket, Identity owner) throws IOException;
@@ -126,7 +126,9 @@ final class S3Gateway implements BlockingHandler {
         }
     }
 
-    /** Clients ask for the region of a bucket without a key, and read it from the refusal. */
+    /**
+     * Adds the bucket's region to an error. Clients discover it by sending an unsigned request and reading the denial.
+     */
     private S3Exception withRegion(S3Exception refused, String bucket) throws IOException {
         services.objects.findBucket(bucket).map(BucketConfiguration::region)
                 .ifPresent(region -> refused.withHeader("x-amz-bucket-region", region));
@@ -145,7 +147,7 @@ final class S3Gateway implements BlockingHandler {
         S3Operation operation = OperationTable.find(request, address, parameters);
         exchange.operation(operation, sender.identity());
         services.limits.enter(request, operation.action(), address.bucket());
-        // The permissions and the handler read it, too, so that this costs nothing.
+        // The permission check and the handler read the bucket too, so this lookup is free.
         exchange.settings(services.objects.findBucket(address.bucket()));
         UnsupportedHeaders.refuse(request);
         boolean isAnonymous = sender.identity().isEmpty() && caller != LOCAL;
@@ -159,7 +161,7 @@ final class S3Gateway implements BlockingHandler {
                 && permissions.allow(S3Operation.CREATE_BUCKET, address.bucket(), "");
         if (mayMakeBucket) services.missing.provide(address.bucket(), caller);
         if (operation == S3Operation.DELETE_OBJECTS) permissions = noting(permissions, exchange);
-        // These check the permissions for each key, or for who signed the form.
+        // These operations check permissions themselves, per key or for the form's signer.
         if (operation != S3Operation.DELETE_OBJECTS && operation != S3Operation.POST_OBJECT) {
             S3Operation asked = operation.ofVersion(parameters.text("versionId"));
             permissions.require(asked, request.headers(), address.bucket(), address.key());
@@ -172,14 +174,17 @@ final class S3Gateway implements BlockingHandler {
                 origin.isPresent() ? origin.get().during(() -> handler.handle(call)) : handler.handle(call));
     }
 
-    /** What is noted with the objects that a request changes; empty if their bucket tells nobody. */
+    /**
+     * Returns the origin to record with the objects that a request changes, or empty if the bucket has no event
+     * notifications.
+     */
     private static Optional<EventOrigin> origin(RequestContext exchange, S3Operation operation, Identity caller) {
         boolean tells = exchange.settings().filter(bucket -> bucket.containsExtended(EventRule.ATTRIBUTE)).isPresent();
         Optional<EventType> type = tells ? EventOrigin.typeOf(operation) : Optional.empty();
         return type.map(found -> new EventOrigin(found, exchange.id(), BucketHosts.client(exchange.request()), caller.name()));
     }
 
-    /** Notes the keys that a deletion of many may delete, for the audit log. */
+    /** Records for the audit log the keys that a batch delete is allowed to delete. */
     private static Permissions noting(Permissions permissions, RequestContext exchange) {
         return (operation, bucket, key) -> {
             boolean isAllowed = permissions.allow(operation, bucket, key);

@@ -10,7 +10,7 @@ import dev.kelpfs.s3.kms.KmsSettings;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The keys of the configuration files that S3 gateways read. Source: docs/protocol/configuration.md, Keys. */
+/** The configuration keys that S3 gateways read. Source: docs/protocol/configuration.md, Keys. */
 public final class S3Keys {
     public static final List<KnownKey> ALL = Stream.of(
                     TlsSettings.keysOf("s3"), KnownKey.read("s3.sse", "kek", "key", "kek.passphrase"), KmsSettings.KEYS)
@@ -19,9 +19,9 @@ public final class S3Keys {
     private S3Keys() {}
 
     /**
-     * Where the keys of server-side encryption come from.
+     * Returns the key source for server-side encryption.
      *
-     * @param files reads the files that the settings name
+     * @param files reads the files that the settings refer to
      */
     public static KeySource encryption(Configuration configuration, TextFileReader files) throws ConfigurationException {
         return new KeySource(configuration.text("s3.sse.kek", ""), configuration.text("s3.sse.key", ""),

@@ -124,9 +124,9 @@ public final class S3Server implements AutoCloseable {
     }
 
     /**
-     * Starts a gateway for a filer in this process.
+     * Starts a gateway backed by a filer in this process.
      *
-     * @throws IOException if a port cannot be bound, or the identities cannot be read
+     * @throws IOException if a port cannot be bound or the identities cannot be read
      */
     public static S3Server start(S3Config config, LocalFiles files, ServerEnvironment environment) throws IOException {
         LocalFiles stored = config.options().encryptsData() ? files.withEncryption() : files;
@@ -140,16 +140,16 @@ public final class S3Server implements AutoCloseable {
     }
 
     /**
-     * Starts a gateway for filers in other processes, and registers it at the masters.
+     * Starts a gateway backed by remote filers and registers it with the masters.
      *
-     * @param filers with the same files; the first that answers is used
-     * @throws IOException if no filer answers, a port cannot be bound, or the identities cannot be read
+     * @param filers filers that serve the same namespace; the first to respond is used
+     * @throws IOException if no filer responds, a port cannot be bound or the identities cannot be read
      */
     public static S3Server start(S3Config config, List<ServerAddress> filers, ServerEnvironment environment) throws IOException {
         ClusterKey calls = new ClusterKey(config.server().security().clusterKey(), environment.clock());
         ClientTls tls = new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), calls);
         FilerClientOptions options = FilerClientOptions.of(filers).withTls(tls).forServer();
-        // The keys are known when the server is made, which needs the files.
+        // The keys are only available once the server is created, which in turn needs the file tree.
         AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
         RemoteFileTree remote = RemoteFileTree.connect(
                 config.options().encryptsData() ? options.withEncryptedData() : options,
@@ -182,8 +182,10 @@ public final class S3Server implements AutoCloseable {
     }
 
     /**
-     * @param here the files of a filer in this process
-     * @param readiness tells why no object with data can be served; empty if some can
+     * Assembles the gateway.
+     *
+     * @param localFiles the files of an in-process filer, if any
+     * @param readiness returns the reason why no object data can be served, or empty if some can
      */
     private static void wire(
             ServerBuilder server, S3Config config, FileTree files, StoredIdentities identities, Optional<LocalFiles> here,
@@ -237,13 +239,13 @@ public final class S3Server implements AutoCloseable {
         routes.get("/readyz", EventLoopHandler.blocking(request -> ready(files, readiness)));
         for (String bucket : config.buckets()) buckets.provide(bucket);
         listen(server, config, new RequestEnds(server.requestIds(), limits, accessLogs), routes.build());
-        // Closed before the listeners, which wait for responses to end.
+        // Closed before the listeners, which wait for responses to finish.
         server.addPart(streams);
-        // Its address is known from here on.
+        // The server's address is known from this point.
         server.addPart(Deliveries.start(files, config.events(), server.address().http(), server.environment().ticker()));
     }
 
-    /** Without a filer or the data of its cluster, nothing can be served. */
+    /** Handles a readiness probe. Nothing can be served without a filer and the cluster's data. */
     private static Response ready(FileTree files, Supplier<Optional<String>> readiness) {
         Optional<String> problem = readiness.get();
         if (problem.isPresent()) throw new HttpException(503, problem.get());
@@ -283,7 +285,7 @@ public final class S3Server implements AutoCloseable {
         HttpTimeouts timeouts = HttpTimeouts.defaults().withIdle(config.options().transfers().idle());
         UnaryOperator<HttpServerOptions> common = options -> options.withTimeouts(timeouts)
                 .withErrors(new S3Errors(server.requestIds(), config.hosts())).withObserver(ends)
-                // Changes are signed, which pages of other sites cannot do for their visitors.
+                // Mutations are signed, so cross-site pages cannot forge them on behalf of their visitors.
                 .withChangesFrom(origin -> true);
         if (https.isEmpty()) {
             server.http(routes, common);
@@ -414,7 +416,7 @@ public final class S3Server implements AutoCloseable {
                 entry(S3Operation.LIST_MULTIPART_UPLOADS, uploadListings::uploads));
     }
 
-    /** Sets the id of a response that has none, and ends what counts while a request is handled. */
+    /** Adds a request ID to responses that lack one, and finishes per-request accounting. */
     private record RequestEnds(RequestIds ids, RequestLimits limits, AccessLogs accessLogs) implements ExchangeObserver {
         @Override
         public void responding(Request request, Response response) {
@@ -429,17 +431,20 @@ public final class S3Server implements AutoCloseable {
         }
     }
 
-    /** The server with its ports and lifecycle. */
+    /** Returns the underlying server, with its ports and lifecycle. */
     public Server server() {
         return server;
     }
 
-    /** The key that was created at the first start; empty as soon as there are other identities. */
+    /** Returns the key created on first startup, or empty once other identities exist. */
     public Optional<AccessKey> firstKey() {
         return identities.firstKey();
     }
 
-    /** Tells the key that was created at the first start, unless there are other identities; a second time if gateways made one each. */
+    /**
+     * Reports the key created on first startup, unless other identities exist. Reports again if several gateways each
+     * created one.
+     */
     public void announceFirstKey(Consumer<AccessKey> to) {
         identities.announceFirstKey(to);
     }

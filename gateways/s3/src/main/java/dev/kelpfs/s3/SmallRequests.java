@@ -25,9 +25,9 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Answers reads of small objects and calls of STS on the event loop, if all they need is in the memory of this process, and everything
- * else on a thread that may wait. Small bodies are collected first, because a thread that waits for their pieces costs more than their
- * memory.
+ * Serves small object reads and STS calls on the event loop if everything they need is in this process's memory, and
+ * all other requests on a thread that may block. Small bodies are buffered first, because that memory is cheaper than a
+ * thread waiting for them.
  */
 record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxies proxies, Optional<Memory> memory)
         implements EventLoopHandler {
@@ -36,7 +36,7 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
 
     /** A filer and a volume server in this process. */
     record Memory(LocalFiles files, LocalVolumes volumes, BucketHosts hosts, ObjectTree objects) {
-        /** Empty if the entry of the object is not in memory. */
+        /** Returns the in-memory read context, or empty if the object's entry is not in memory. */
         Optional<MemoryReads> reads(Request request) throws IOException {
             try {
                 ObjectAddress address = hosts.target(request);
@@ -45,7 +45,7 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
                 EntryPath path = objects.path(address);
                 return files.findNow(path).map(entry -> new MemoryReads(path, entry));
             } catch (S3Exception | EntryPathException impossible) {
-                // The gateway refuses it, and counts and logs it as any other request.
+                // Let the gateway reject it, so that it is counted and logged like any other request.
                 return Optional.empty();
             }
         }
@@ -60,7 +60,7 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
             if (reads.isPresent() && respond(exchange, reads.get(), memory.get().volumes())) return;
         }
         long bytes = request.contentLength();
-        // A client that waits for 100 Continue must be refused before it sends its body.
+        // A client waiting for 100 Continue must be rejected before it sends its body.
         boolean isCollected = bytes > 0 && bytes <= COLLECTED_BYTES && !request.headers().contains(HttpHeaderNames.EXPECT)
                 && !exchange.shouldStreamRequest();
         if (isCollected) exchange.collect(COLLECTED_BYTES, _ -> handleCollected(exchange));
@@ -73,7 +73,7 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
                 exchange.respond(new MemoryReads().during(() -> gateway.handle(exchange.request())));
                 return;
             } catch (WouldWaitException unknown) {
-                // A thread that may wait handles it again.
+                // Retry on a thread that may block.
             } catch (Exception refused) {
                 exchange.fail(refused);
                 return;
@@ -82,10 +82,10 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
         exchange.offload(gateway);
     }
 
-    /** Whether this reads an object, and can be handled again without another result. */
+    /** Returns whether a request is a plain object read that can safely be handled twice. */
     private static boolean isPlainRead(Request request) {
         String query = request.rawQuery();
-        // The SDKs for Go and JavaScript name the operation.
+        // The Go and JavaScript SDKs add the operation name to the query.
         boolean isSimple = query.isEmpty() || query.equals("x-id=GetObject")
                 || (query.startsWith("X-Amz-") && !query.contains("partNumber") && !query.contains("x-amz-"));
         return isSimple && request.method().equals(HttpMethod.GET) && request.contentLength() == 0;
@@ -105,7 +105,10 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
         return true;
     }
 
-    /** Empty if these are not the bytes of the object; the response reads them by itself then. */
+    /**
+     * Attaches the data to the response. Returns empty if it does not match the object's size, in which case the
+     * response reads the data itself.
+     */
     private static Optional<Response> with(Response response, ByteBuf data, long bytes) {
         if (data.readableBytes() == bytes) return Optional.of(response.body(data));
         data.release();

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /**
- * Limits the bodies of requests in flight, by their number and by their bytes. What does not fit waits for a while, and is then told to
- * slow down. Safe for all threads.
+ * Limits in-flight request bodies by count and total size. A request over the limit waits for a while and then gets
+ * SlowDown. Thread-safe.
  */
 final class UploadLimits {
     private static final Duration MAX_WAIT = Duration.ofSeconds(10);
@@ -21,7 +21,11 @@ final class UploadLimits {
         uploads = new InFlightLimiter(limits.uploadBytes(), limits.uploads(), MAX_WAIT, () -> { });
     }
 
-    /** Handles a request as soon as the limits allow it. @throws dev.kelpfs.s3.protocol.S3Exception SlowDown */
+    /**
+     * Handles a request as soon as the limits allow it.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception SlowDown
+     */
     Response admit(Request request, Callable<Response> handling) throws Exception {
         if (!uploads.isLimited() || request.isRead() || request.contentLength() == 0) return handling.call();
         long bytes = InFlightLimiter.bytesOf(request);

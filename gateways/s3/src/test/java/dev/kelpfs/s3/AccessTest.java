@@ -54,7 +54,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
-/** Authorization: access control lists, policies, CORS rules and upload forms, with the SDK and with requests of browsers. */
+/** Tests authorization (ACLs, policies, CORS rules and upload forms) with the SDK and with browser requests. */
 @ExtendWith(TestDirectories.class)
 class AccessTest {
     private static final String SECRET = "secret-of-anna";
@@ -240,7 +240,7 @@ class AccessTest {
         }
     }
 
-    /** As the key of a backup program, which must not help whoever steals it to read older backups. */
+    /** A stolen backup application key must not allow reading older backups. */
     @Test
     void whoMayOnlyWriteCannotReadItsOwnObjects() {
         anna.createBucket(request -> request.bucket("inbox"));
@@ -250,7 +250,9 @@ class AccessTest {
         }
     }
 
-    /** A proxy passes {@code /storage/bucket/key} on as {@code /bucket/key}, and tells under which address it was called. */
+    /**
+     * A proxy forwards {@code /storage/bucket/key} as {@code /bucket/key} and passes the original address in headers.
+     */
     @Test
     void clientsSignTheAddressOfTheProxy() throws Exception {
         anna.createBucket(request -> request.bucket("proxied"));
@@ -261,7 +263,7 @@ class AccessTest {
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create("ANNA", SECRET))).build()) {
             asSigned = signer.presignGetObject(request -> request.signatureDuration(Duration.ofMinutes(1))
                     .getObjectRequest(object -> object.bucket("proxied").key("a b")
-                            // In this order "note" is signed before "note-2", although "=" comes after "-".
+                            // "note" is signed before "note-2", even though "=" sorts after "-".
                             .overrideConfiguration(more -> more.putRawQueryParameter("note", "1").putRawQueryParameter("note-2", "2"))))
                     .url().toURI();
         }
@@ -323,7 +325,7 @@ class AccessTest {
         assertThat(send("GET", "/redacted/k?versionId=null", "", "x-amz-copy-source", "redacted/k").statusCode()).isEqualTo(403);
     }
 
-    /** These policies let in whoever has a key of the account. */
+    /** These policies are meant to allow any caller with one of the account's keys. */
     @Test
     void whoSignsNothingHasNoNameInPolicies() throws Exception {
         anna.createBucket(request -> request.bucket("staff"));
@@ -423,7 +425,7 @@ class AccessTest {
         assertThat(anna.getBucketVersioning(request -> request.bucket("versions")).status()).isNull();
     }
 
-    /** Dates in headers end with the year 9999. */
+    /** HTTP dates cannot go beyond the year 9999. */
     @Test
     void objectsThatOutliveTheCalendarCanBeRead() {
         anna.createBucket(request -> request.bucket("eternal"));
@@ -459,7 +461,10 @@ class AccessTest {
         assertThat(anna.listMultipartUploads(request -> request.bucket("expiring")).uploads()).isEmpty();
     }
 
-    /** Signatures of version 2 cover a list of parameters. A URL that reads an object must not do anything else with another one. */
+    /**
+     * Signature Version 2 covers only a fixed list of parameters. A URL signed to read an object must not perform
+     * another operation when a parameter is added.
+     */
     @Test
     void aSignatureCoversWhatSelectsAnOperation() throws Exception {
         anna.createBucket(request -> request.bucket("older"));

@@ -57,7 +57,7 @@ import software.amazon.awssdk.services.iam.model.UserDetail;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.Bucket;
 
-/** Two accounts with root users of their own, beside the common one. */
+/** Tests two accounts, each with its own root user, alongside the default account. */
 @ExtendWith(TestDirectories.class)
 class AccountTest {
     private static final String FIRST = "111111111111";
@@ -84,12 +84,12 @@ class AccountTest {
         cluster.close();
     }
 
-    /** As {@code s3.account.create} in the shell makes it. */
+    /** Creates an account the way the {@code s3.account.create} shell command does. */
     private static AwsCredentials account(String number) throws IOException {
         return stored(dev.kelpfs.wire.iam.Identity.newBuilder().setName(number + "::root").setAccount(Account.newBuilder().setId(number)));
     }
 
-    /** A user as tools beside the API of IAM make it, with a key. */
+    /** Stores a user with an access key directly, as tools that bypass the IAM API do. */
     private static AwsCredentials stored(dev.kelpfs.wire.iam.Identity.Builder user) throws IOException {
         Credential key = Credential.newBuilder().setAccessKey("AKIA" + user.getName().replace(":", ""))
                 .setSecretKey("secret-" + user.getName()).setStatus("Active").build();
@@ -208,7 +208,7 @@ class AccountTest {
         }
     }
 
-    /** Users without an account have their name as its id, and owners are known by that. */
+    /** A user without an account uses its name as the account id, which is what identifies owners. */
     @Test
     void aUserWithTheNumberOfAnAccountIsNoMemberOfIt() throws Exception {
         try (IamClient common = iam(operator); S3Client root = s3(first)) {
@@ -267,7 +267,7 @@ class AccountTest {
         }
     }
 
-    /** All gateways keep the records of all accounts in memory, and inline policies are in one file. */
+    /** Every gateway caches the records of all accounts in memory, and all inline policies share one file. */
     @Test
     void anAccountCannotTakeTheRoomOfOthers() throws Exception {
         IamAccount account = IamAccount.separate("333333333333");
@@ -281,7 +281,7 @@ class AccountTest {
         })).hasMessageContaining("the account's inline policies exceed");
     }
 
-    /** Who deletes or copies the directory of all buckets needs no right in any of them. */
+    /** Deleting or copying the buckets directory as a whole would bypass per-bucket permissions. */
     @Test
     void onlyAdministratorsUseAllBucketsAsOneDirectory() throws Exception {
         AwsCredentials writer = stored(dev.kelpfs.wire.iam.Identity.newBuilder().setName("wanda").addActions("Read").addActions("Write"));

@@ -41,7 +41,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
 
-/** Encryption with a key of the server and of the customer, by the SDK of AWS. */
+/** Tests encryption with server-managed and customer-provided keys, using the AWS SDK. */
 @ExtendWith(TestDirectories.class)
 class EncryptionTest {
     private static final int PART_BYTES = 5 << 20;
@@ -56,7 +56,7 @@ class EncryptionTest {
     private static S3Cluster cluster;
     private static S3Client s3;
 
-    /** A key as the headers have it. */
+    /** A customer-provided key in its header encoding. */
     private record CustomerKey(String text, String md5) {
         static CustomerKey of(int seed) {
             byte[] key = new byte[32];
@@ -73,7 +73,11 @@ class EncryptionTest {
         s3.createBucket(request -> request.bucket("safe"));
     }
 
-    /** @param attempts of each request */
+    /**
+     * Creates a client for a gateway.
+     *
+     * @param attempts the maximum number of attempts per request
+     */
     static S3Client client(S3Server gateway, int attempts) {
         return S3Client.builder().endpointOverride(URI.create("http://" + gateway.server().address().http())).forcePathStyle(true)
                 .region(Region.US_EAST_1).overrideConfiguration(client -> client.retryStrategy(retries -> retries.maxAttempts(attempts)))
@@ -95,7 +99,7 @@ class EncryptionTest {
         }
     }
 
-    /** What the volume servers have of an object. */
+    /** Returns an object's bytes as stored on the volume servers. */
     private static byte[] stored(String bucket, String key) throws Exception {
         Entry entry = cluster.files().find(EntryPath.parse("/buckets/" + bucket + "/" + key)).orElseThrow();
         assertThat(entry.getContent()).isEmpty();
@@ -119,7 +123,7 @@ class EncryptionTest {
                 .isEqualTo(Arrays.copyOfRange(CONTENT, 8_388_600, 8_388_701));
     }
 
-    /** Reads as SeaweedFS does: each chunk has all that is needed to decrypt it, in texts. */
+    /** Decrypts the way SeaweedFS does: each chunk carries all of its decryption metadata as strings. */
     @Test
     void eachChunkCanBeDecryptedByItself() throws Exception {
         s3.putObject(request -> request.bucket("safe").key("chunks").serverSideEncryption(ServerSideEncryption.AES256),

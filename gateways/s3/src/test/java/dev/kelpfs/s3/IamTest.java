@@ -55,7 +55,9 @@ import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.model.Credentials;
 import software.amazon.awssdk.services.sts.model.Tag;
 
-/** Users, roles, policies and sessions, changed at one gateway and used at another, with the SDK. */
+/**
+ * Tests users, roles, policies and sessions that are modified on one gateway and used on another, using the AWS SDK.
+ */
 @ExtendWith(TestDirectories.class)
 class IamTest {
     private static final String READ_ONLY = "arn:aws:iam::aws:policy/AmazonS3ReadOnlyAccess";
@@ -120,7 +122,7 @@ class IamTest {
                 + "\"}, \"Action\": \"sts:AssumeRole\"}]}";
     }
 
-    /** The error code of what is refused; OK if it is not. */
+    /** Returns the error code if the action is rejected, or {@code OK} otherwise. */
     private static String outcome(Runnable action) {
         try {
             action.run();
@@ -168,7 +170,7 @@ class IamTest {
         }
     }
 
-    /** Changes reach other gateways within moments. */
+    /** Waits for the expected result, since changes take a moment to reach other gateways. */
     private static void eventually(Supplier<String> action, String expected) throws InterruptedException {
         Await.until(expected, Await.LONGEST, () -> action.get().equals(expected));
     }
@@ -247,7 +249,7 @@ class IamTest {
         assertThatThrownBy(() -> iam.deletePolicy(request -> request.policyArn(policy.arn()))).isInstanceOf(DeleteConflictException.class);
     }
 
-    /** The last part of an ARN finds a policy, so its path must not open what a policy of the caller leaves closed. */
+    /** A policy is looked up by the last segment of its ARN, so a forged path must not bypass the caller's policy. */
     @Test
     void whoManagesPoliciesBelowAPathManagesNoOthers() {
         AwsCredentials kate = newUser("kate");
@@ -363,7 +365,7 @@ class IamTest {
         }
     }
 
-    /** Without client ids, everybody with an account at a large provider has such a token. */
+    /** Without client ids, any user of a large public provider can obtain a valid token. */
     @Test
     void aProviderForAllProgramsNeedsRolesThatAskForAClaim() throws Exception {
         RSAKey key = new RSAKeyGenerator(2048).keyID("k1").generate();
@@ -391,7 +393,7 @@ class IamTest {
         }
     }
 
-    /** An identity provider: two documents, and the tokens that it signs. */
+    /** A fake identity provider that serves its discovery document and key set, and signs tokens. */
     private record Issuer(HttpServer server) implements AutoCloseable {
         static Issuer start(RSAKey key) throws IOException {
             HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);

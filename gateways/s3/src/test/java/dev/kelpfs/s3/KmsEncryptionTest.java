@@ -50,7 +50,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
 
-/** Encryption with keys of a key management service, also while it is sealed, and after keys were rotated or deleted. */
+/** Tests encryption with KMS keys, including while the KMS is sealed and after key rotation or deletion. */
 @ExtendWith(TestDirectories.class)
 class KmsEncryptionTest {
     private static final int PART_BYTES = 5 << 20;
@@ -59,9 +59,9 @@ class KmsEncryptionTest {
 
     private static TransitServer service;
     private static S3Cluster cluster;
-    /** At a gateway that does not know the service. */
+    /** Client for a gateway with no KMS configured. */
     private static S3Client plain;
-    /** At gateways that do. The first one sends each request once. */
+    /** Clients for gateways that use the KMS. The first one does not retry. */
     private static S3Client keyed;
     private static S3Client other;
 
@@ -94,7 +94,7 @@ class KmsEncryptionTest {
         service.close();
     }
 
-    /** What the volume servers have of an object. */
+    /** Returns an object's bytes as stored on the volume servers. */
     private static byte[] stored(Entry object) throws Exception {
         return cluster.files().open(object.getChunksList(), 0, object.getAttributes().getFileSize()).readAllBytes();
     }
@@ -119,7 +119,7 @@ class KmsEncryptionTest {
         assertThat(entry("safe/bill").getExtendedOrThrow("x-seaweedfs-sse-kms-key").toStringUtf8()).contains("alias/invoices");
         String names = entry("safe/bill").toString();
         assertThat(service.keysInPlain()).isNotEmpty().noneMatch(names::contains);
-        // The other gateway has not seen the key. Then it knows it, so that further reads cost no calls.
+        // The other gateway fetches the key once and caches it, so further reads make no KMS calls.
         int before = service.calls();
         for (int i = 0; i < 5; i++) {
             assertThat(other.getObjectAsBytes(request -> request.bucket("safe").key("bill").range("bytes=8388600-8388700")).asByteArray())
@@ -158,7 +158,7 @@ class KmsEncryptionTest {
                 .isEqualTo(Arrays.copyOfRange(CONTENT, 5_242_870, 5_242_900));
     }
 
-    /** Each try is one request, except at {@code other}. */
+    /** Only {@code other} retries; every other call is a single request. */
     @Test
     void aSealedServiceIsNoReasonToFailForLong() {
         byte[] content = {1, 2, 3};
@@ -298,7 +298,7 @@ class KmsEncryptionTest {
         }
     }
 
-    /** Others are changing each file when it is to be changed for the first time. */
+    /** Fails the first attempt to change each file, simulating a concurrent writer. */
     private static final class BusyFiles extends ForwardingFileTree {
         private boolean isBusy;
 
@@ -314,7 +314,7 @@ class KmsEncryptionTest {
         }
     }
 
-    /** Each part has a key of its own there, and each chunk says where in its part it begins. */
+    /** SeaweedFS uses a separate key for each part, and each chunk records its offset within the part. */
     @Test
     void objectsOfSeaweedFsAreReadWithItsKeys() throws Exception {
         List<FileChunk> chunks = new ArrayList<>();

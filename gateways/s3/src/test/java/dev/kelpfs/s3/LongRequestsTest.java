@@ -33,13 +33,16 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** Operations that take longer than clients wait for a byte. */
+/** Tests operations that outlast a client's read timeout. */
 class LongRequestsTest {
     private static final RequestIds IDS = new RequestIds(InstantSource.system(), new Random(1));
 
     private final CountDownLatch isSilent = new CountDownLatch(1);
 
-    /** Returns what a client gets, which lets the operation end after the first blank. */
+    /**
+     * Returns the response body. The operation is allowed to finish once the client has read the first keep-alive
+     * space.
+     */
     private String respond(Callable<Response> operation) throws Exception {
         LongRequests requests = new LongRequests(Duration.ofMillis(1), new S3Errors(IDS, BucketHosts.NONE));
         Routes routes = Routes.builder().fallback(EventLoopHandler.blocking(request -> {
@@ -79,7 +82,7 @@ class LongRequestsTest {
         });
         XmlElement error = XmlElement.parse(document.getBytes(StandardCharsets.UTF_8), "Error");
         assertThat(error.text("Code")).isEqualTo("PreconditionFailed");
-        // minio-go reads this as the result of a copy, and finds the error by a time that is none.
+        // minio-go parses this as a copy result, and detects the error only because the timestamp is invalid.
         assertThat(error.text("LastModified")).isEqualTo("never, because of PreconditionFailed");
     }
 }

@@ -27,8 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * What an upload carries beside its bytes takes effect, and nothing of the object before stays: all pairs of headers, in all ways to make
- * an object, over one of the same bytes that had all headers. RawRequestsTest has what is refused.
+ * Checks that upload headers take effect and that nothing carries over from the overwritten object. Covers all pairs of
+ * headers for every upload method, each time overwriting an object with the same content and all headers set.
+ * RawRequestsTest covers rejected headers.
  */
 @ExtendWith(TestDirectories.class)
 class ObjectEffectsTest {
@@ -39,10 +40,10 @@ class ObjectEffectsTest {
     private enum Way { PUT, PARTS, FORM, COPY }
 
     /**
-     * A header of an upload.
+     * An upload header and its observable effect.
      *
-     * @param shown what to add to the object's URL to see it; empty for a header of GET with the same name and value
-     * @param expected a part of the answer there, which is missing without the header
+     * @param shown the URL suffix that exposes the effect; empty if GET returns a header with the same name and value
+     * @param expected a fragment of that response, which is absent without the header
      */
     private record Effect(String name, String value, String shown, String expected) {
         static Effect header(String name, String value) {
@@ -129,7 +130,7 @@ class ObjectEffectsTest {
         }
     }
 
-    /** In a form, the access control list and the tags have other names. */
+    /** Builds a POST form, in which the ACL and the tags use different field names. */
     private static String form(String key, Map<String, String> headers) {
         List<String> fields = new ArrayList<>(List.of(field("key", key)));
         headers.forEach((name, value) -> fields.add(switch (name) {
@@ -160,7 +161,7 @@ class ObjectEffectsTest {
         }
     }
 
-    /** A redirect belongs to one object: a copy has that of its request, or none. */
+    /** A redirect is not copied with the object: the copy gets the redirect from its own request, if any. */
     @Test
     void aCopyHasTheRedirectOfItsOwnRequest() throws Exception {
         String redirect = "x-amz-website-redirect-location";

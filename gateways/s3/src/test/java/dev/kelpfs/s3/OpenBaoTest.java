@@ -29,7 +29,10 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
-/** Uploads while a real OpenBao rotates its key, is sealed and opened again. {@code gateways/s3/real-openbao} starts one. */
+/**
+ * Uploads objects while a real OpenBao rotates its key, is sealed and is unsealed. {@code gateways/s3/real-openbao}
+ * starts the server.
+ */
 @ExtendWith(TestDirectories.class)
 @EnabledIfSystemProperty(named = "kelp.openbao", matches = "http://.*", disabledReason = "requires an OpenBao server; run gateways/s3/real-openbao")
 class OpenBaoTest {
@@ -45,7 +48,7 @@ class OpenBaoTest {
         }
     }
 
-    /** A role as in docs/kms.md, Start. */
+    /** Creates a role as described in docs/kms.md, Setup. */
     private static KmsSettings settings() throws Exception {
         done("sys/auth/approle", new JsonObject().put("type", "approle"));
         done("sys/policies/acl/kelp", new JsonObject().put("policy", """

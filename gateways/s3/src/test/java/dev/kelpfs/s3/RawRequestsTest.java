@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Requests that no SDK would send, and the answers that the API reference of Amazon S3 gives to them. The gateway has no keys of its
- * users yet, so clients on this machine need none.
+ * Sends requests that no SDK would send, and checks the responses against the Amazon S3 API reference. The gateway has
+ * no user access keys yet, so local clients need no credentials.
  */
 @ExtendWith(TestDirectories.class)
 class RawRequestsTest {
@@ -60,7 +60,11 @@ class RawRequestsTest {
         cluster.close();
     }
 
-    /** Returns the status, and the code of an error. @param line method and target, as in a request */
+    /**
+     * Returns the status, followed by the error code if there is one.
+     *
+     * @param line the method and target, as in a request line
+     */
     private static String send(String line, String body, String... headers) throws Exception {
         HttpResponse<String> answer = exchange(line, body, headers);
         Matcher code = CODE.matcher(answer.body());
@@ -75,7 +79,7 @@ class RawRequestsTest {
         return http.send(request.build(), BodyHandlers.ofString());
     }
 
-    /** Each row: the answer, the request, its body, and its headers. */
+    /** Checks rows that each consist of the expected response, the request line, the body and the headers. */
     private static void check(String[]... rows) throws Exception {
         SoftAssertions softly = new SoftAssertions();
         for (String[] row : rows) {
@@ -132,7 +136,7 @@ class RawRequestsTest {
                 row("405 MethodNotAllowed", "PATCH /raw/k", ""), row("200", "GET /raw/k", ""));
     }
 
-    /** An upload that is answered with success has all that its headers ask for; any other stores nothing. */
+    /** An upload either succeeds with every header applied, or stores nothing. */
     @Test
     void headersOfAnUploadTakeEffectOrAreRefused() throws Exception {
         Map<String, String> returned = Map.ofEntries(
@@ -167,7 +171,7 @@ class RawRequestsTest {
                 row("404 NoSuchKey", "GET /raw/refused", ""));
     }
 
-    /** As the SDK for JavaScript signs uploads: with the checksum of an empty body. */
+    /** The JavaScript SDK presigns uploads with the checksum of an empty body. */
     @Test
     void aSignedUrlHasHeadersInItsQuery() throws Exception {
         String query = "?x-amz-meta-place=K%C3%B6ln&x-amz-storage-class=STANDARD_IA&x-amz-checksum-crc32=AAAAAA%3D%3D&Signature=any";
@@ -177,7 +181,7 @@ class RawRequestsTest {
         assertThat(found.headers().firstValue("x-amz-meta-place")).isPresent();
     }
 
-    /** As the SDK 2 for JavaScript and boto3 sign uploads of web pages. */
+    /** Mirrors how boto3 and version 2 of the JavaScript SDK presign browser uploads. */
     @Test
     void aSignedUrlSaysWhatTheContentIs() throws Exception {
         Map<String, String> all = Map.of("Content-Type", "image/png", "Cache-Control", "max-age=7", "Content-Disposition", "inline",
@@ -198,7 +202,7 @@ class RawRequestsTest {
                 .contains("LXEWQrcmsEQBYnyp+6wy9chTD7GQPMTbAiWHF5IaSIE=");
     }
 
-    /** A policy would be asked about the one, and the other one take effect. */
+    /** Otherwise a policy could be evaluated against one value while the other takes effect. */
     @Test
     void aParameterIsThereOnce() throws Exception {
         check(row("400 InvalidArgument", "GET /raw?prefix=a&prefix=b", ""),
@@ -221,7 +225,7 @@ class RawRequestsTest {
                 row("200", "POST " + upload, parts, "x-amz-checksum-crc32", "poTHxg=="), row("200", "GET /raw/parts", ""));
     }
 
-    /** SDKs send a checksum with each part by default, also if the upload was created without an algorithm. */
+    /** SDKs send a checksum with each part by default, even if the upload was created without an algorithm. */
     @Test
     void aChecksumThatWasNotAnnouncedIsVerifiedOrRefused() throws Exception {
         Matcher id = UPLOAD.matcher(exchange("POST /raw/later?uploads", "").body());
@@ -239,7 +243,7 @@ class RawRequestsTest {
                 row("200", "POST " + upload, plain, "x-amz-checksum-crc32", "poTHxg=="));
     }
 
-    /** An upload of 80 GB has that many parts, and SDKs send the checksum of each. */
+    /** An 80 GB upload has this many parts, and SDKs send a checksum for each. */
     @Test
     void theListOfAllPartsIsRead() throws Exception {
         StringBuilder parts = new StringBuilder("<CompleteMultipartUpload>");
@@ -250,7 +254,10 @@ class RawRequestsTest {
         assertThat(send("POST /raw/k?uploadId=none", parts.append("</CompleteMultipartUpload>").toString())).isEqualTo("404 NoSuchUpload");
     }
 
-    /** Programs read them: a library tells by the condition whether a file exists already, another by the size whether it is empty. */
+    /**
+     * Clients depend on these details: one library uses the condition to detect an existing file, another uses the size
+     * to detect an empty one.
+     */
     @Test
     void errorsHaveTheDetailsThatAwsDocuments() throws Exception {
         check(row("200", "PUT /raw/empty", ""), row("200", "GET /raw/empty", "", "Range", "bytes=-13"));
@@ -298,7 +305,9 @@ class RawRequestsTest {
                 row("204", "DELETE /raw?lifecycle", ""));
     }
 
-    /** Terraform reads the rules again and again until they are those that it sent, with the size that it sent or assumes. */
+    /**
+     * Terraform polls until the rules match what it sent, including the minimum object size that it sent or assumes.
+     */
     @Test
     void lifecycleRulesComeBackAsTheyWereSent() throws Exception {
         String size = "x-amz-transition-default-minimum-object-size";
@@ -326,7 +335,7 @@ class RawRequestsTest {
                 row("200", "GET /made-by-upload/k", ""), row("400 InvalidBucketName", "PUT /Made/k", "content"));
     }
 
-    /** Each of these was once answered with success, and did something else. */
+    /** Regression test: each of these requests used to succeed while doing something other than what was requested. */
     @Test
     void noRequestSucceedsWithoutWhatItAskedFor() throws Exception {
         assertThat(send("PUT /raw/whole", "0123456789")).isEqualTo("200");
@@ -349,7 +358,7 @@ class RawRequestsTest {
         assertThat(exchange("GET /raw/whole", "").body()).isEqualTo("0123456789");
     }
 
-    /** On AWS, buckets that take keys of clients say that they block nothing. */
+    /** On AWS, buckets that accept customer-provided keys declare that they block no encryption type. */
     @Test
     void bucketsBlockNoKindOfEncryption() throws Exception {
         String setting = "<ServerSideEncryptionConfiguration><Rule><ApplyServerSideEncryptionByDefault><SSEAlgorithm>AES256</SSEAlgorithm>"
@@ -359,7 +368,10 @@ class RawRequestsTest {
                 row("200", "PUT /all-kinds?encryption", setting.formatted("NONE")));
     }
 
-    /** s3cmd begins the copy of an object over 1 GiB so, and web pages send the range of a part, or of all. */
+    /**
+     * s3cmd sends the directive when it starts copying an object over 1 GiB, and web apps send the range of a part or
+     * of the whole object.
+     */
     @Test
     void uploadsMayHaveHeadersThatMeanNothingThere() throws Exception {
         Matcher id = UPLOAD.matcher(exchange("POST /raw/pieces?uploads", "", "x-amz-metadata-directive", "COPY").body());
@@ -386,7 +398,7 @@ class RawRequestsTest {
         assertThat(exchange("GET /raw/without", "").headers().firstValue(header)).isEmpty();
     }
 
-    /** Go's programs write a blank so in the source of a copy. */
+    /** Go clients encode a space in the copy source as a plus sign. */
     @Test
     void aPlusSignInASourceIsABlankIfThereIsSuchAnObject() throws Exception {
         check(row("200", "PUT /raw/my%20file", "blank"), row("200", "PUT /raw/my%2Bfile", "plus"),
@@ -411,7 +423,7 @@ class RawRequestsTest {
                 row("404 NoSuchKey", "GET /raw/name0", ""), row("200", "GET /raw/name4", ""));
     }
 
-    /** Web pages that had used buckets of SeaweedFS stopped working. */
+    /** Regression test: web apps that had worked with SeaweedFS buckets broke. */
     @Test
     void pagesOfNamedSitesNeedNoRuleOfTheBucket() throws Exception {
         check(row("200", "PUT /raw/seen", "x"));
@@ -440,7 +452,7 @@ class RawRequestsTest {
             for (String key : order) assertThat(send("PUT /raw/" + key, "content of " + key)).isEqualTo("200");
             for (String key : order) assertThat(exchange("GET /raw/" + key, "").body()).isEqualTo("content of " + key);
         }
-        // Its data would be at volume servers, where only entries of the filer protect it.
+        // The data would be stored on volume servers, where it is protected only by filer entries.
         assertThat(send("PUT /raw/m/", "x".repeat(5000))).isEqualTo("501 NotImplemented");
         assertThat(send("PUT /raw/large/", "x".repeat(5000))).isEqualTo("200");
         assertThat(send("PUT /raw/large", "x")).isEqualTo("501 NotImplemented");
@@ -504,7 +516,7 @@ class RawRequestsTest {
         return part.formatted("key", "form") + part.formatted(field, value) + part.formatted("file", "content") + "--mark--\r\n";
     }
 
-    /** AWS refuses them too: whoever stores one believes that something is protected. */
+    /** AWS rejects these too, because they give a false sense of protection. */
     @Test
     void policiesThatCanNeverHoldAreRefused() throws Exception {
         String policy = "{\"Version\": \"2012-10-17\", \"Statement\": [{\"Effect\": \"Deny\", \"Principal\": \"*\", \"Action\": \"%s\","

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Targets of one kind, which keep what they get. Those that are away take nothing. */
+/** Fake event targets of one kind that record the messages they receive. Offline targets reject messages. */
 final class ReceivedEvents implements EventTargets {
     private static final Pattern NAME = Pattern.compile("\"eventName\":\"([^\"]*)\"");
 
@@ -44,12 +44,16 @@ final class ReceivedEvents implements EventTargets {
 
             @Override
             public void close() {
-                // Nothing is open.
+                // Nothing to close.
             }
         };
     }
 
-    /** Defines a target. @return its name for rules */
+    /**
+     * Defines a target.
+     *
+     * @return the ARN to use in notification rules
+     */
     String define(FileTree files, String id) throws IOException {
         EntryPath file = EntryPath.parse("/etc/s3/events/" + id + ".json");
         Entry.Builder entry = Entry.newBuilder().setContent(ByteString.copyFromUtf8("{\"kind\": \"" + kind + "\"}"));
@@ -66,7 +70,7 @@ final class ReceivedEvents implements EventTargets {
         else away.remove(id);
     }
 
-    /** All messages that a target got. */
+    /** Returns all messages that a target has received. */
     List<String> messages(String id) {
         List<String> received = messages.getOrDefault(id, List.of());
         synchronized (received) {
@@ -74,7 +78,11 @@ final class ReceivedEvents implements EventTargets {
         }
     }
 
-    /** The names of the events of one key, in their order. @param key with its bucket, as in {@code photos/a} */
+    /**
+     * Returns the event names for one key, in order.
+     *
+     * @param key the bucket and key, such as {@code photos/a}
+     */
     List<String> names(String id, String key) {
         return messages(id).stream().filter(json -> json.contains("\"Key\":\"" + key + "\"")).map(json -> {
             Matcher name = NAME.matcher(json);

@@ -63,7 +63,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
-/** A gateway that reaches its filer over the network, beside one in the process of the filer. */
+/** Tests a gateway that connects to its filer over the network, alongside one embedded in the filer process. */
 @ExtendWith(TestDirectories.class)
 class RemoteGatewayTest {
     private static final Pattern LOG_FIELD = Pattern.compile("\\[[^]]*]|\"[^\"]*\"|\\S+");
@@ -103,7 +103,7 @@ class RemoteGatewayTest {
                 .httpClient(UrlConnectionHttpClient.create()).build();
     }
 
-    /** Stores a file of settings, as the shell does. */
+    /** Writes a configuration file the way the shell does. */
     private static void write(String directory, String name, String text) throws Exception {
         EntryPath path = EntryPath.parse(directory + "/" + name);
         Entry file = Entry.newBuilder().setContent(ByteString.copyFromUtf8(text))
@@ -151,7 +151,7 @@ class RemoteGatewayTest {
         assertThat(statusOf(() -> remote.deleteBucket(request -> request.bucket("shared")))).isEqualTo(200);
     }
 
-    /** The connection is kept alive by a response that begins before the end; its document is the same. */
+    /** Starting the response before the operation finishes keeps the connection alive; the document is unchanged. */
     @Test
     void sdksUnderstandResponsesThatBeginEarly() throws Exception {
         S3Config.Transfers impatient = new S3Config.Transfers(0, 0, Duration.ofSeconds(60), Duration.ofMillis(1));
@@ -222,7 +222,7 @@ class RemoteGatewayTest {
         assertThat(remote.getObjectAsBytes(request -> request.bucket("kept").key("k").versionId(first)).asUtf8String()).isEqualTo("1");
     }
 
-    /** What gateways keep of the settings of a bucket must never outlive a change. */
+    /** Cached bucket settings must never be used after a change. */
     @Test
     void aSettingThatOneGatewayMakesCountsForTheNextRequestAtTheOther() {
         local.createBucket(request -> request.bucket("set"));
@@ -293,7 +293,7 @@ class RemoteGatewayTest {
         }
     }
 
-    /** Changes the quota of a bucket, as the shell does. */
+    /** Sets a bucket's quota the way the shell does. */
     private static void limit(String bucket, long bytes) throws Exception {
         EntryPath path = EntryPath.parse("/buckets/" + bucket);
         cluster.files().change(List.of(path), changes -> {
@@ -322,7 +322,7 @@ class RemoteGatewayTest {
         }
     }
 
-    /** An object that was renamed out of a directory for temporary ones was gone soon after. */
+    /** Regression test: an object renamed out of a directory with a TTL expired soon afterwards. */
     @Test
     void renamedObjectsFollowTheRulesOfTheirNewKey() throws Exception {
         local.createBucket(request -> request.bucket("moving"));
@@ -355,7 +355,7 @@ class RemoteGatewayTest {
         return cluster.files().find(EntryPath.parse("/buckets/moving/" + key)).orElseThrow().getAttributes().getTtlSec();
     }
 
-    /** A dump that is stored under one name every night was refused as soon as it had half the quota. */
+    /** Regression test: a nightly dump written to the same key was rejected once it reached half the quota. */
     @Test
     void whatIsReplacedNeedsNoRoom() throws Exception {
         local.createBucket(request -> request.bucket("nightly"));
@@ -393,7 +393,7 @@ class RemoteGatewayTest {
         }
     }
 
-    /** Another writer comes between the moment at which an entry exists and the moment at which its writer knows it. */
+    /** A second writer runs after an entry is created, but before the first writer learns of it. */
     @Test
     void aNewFileCountsOnceTowardsTheQuota() throws Exception {
         local.createBucket(request -> request.bucket("once"));
@@ -435,7 +435,7 @@ class RemoteGatewayTest {
                 .isEqualTo(200);
     }
 
-    /** The target is away while a gateway stops, so that another one has to send what has happened before. */
+    /** The target is offline while one gateway stops, so another gateway must deliver the backlog. */
     @Test
     void anotherGatewayGoesOnWithTheEvents() throws Exception {
         ReceivedEvents events = new ReceivedEvents("shared");
@@ -471,7 +471,7 @@ class RemoteGatewayTest {
                 .contains("ObjectRemoved:Delete", "\"sourceIPAddress\":\"127.0.0.1\"");
     }
 
-    /** As the clients of MinIO do. A gateway that ends does not wait for them. */
+    /** Listens the way MinIO clients do. A stopping gateway does not wait for listeners. */
     @Test
     void clientsListenToABucket() throws Exception {
         local.createBucket(request -> request.bucket("heard"));
@@ -499,7 +499,7 @@ class RemoteGatewayTest {
         }
     }
 
-    /** Returns the lines of a response that goes on; END follows when it ends. */
+    /** Returns a live list of the lines of a streaming response; END is appended when the response ends. */
     private static List<String> listen(HttpClient client, URI gateway) throws Exception {
         URI bucket = gateway.resolve("/heard?prefix=&suffix=.jpg&events=s3:ObjectCreated:*"
                 + "&events=s3:ObjectRemoved:*&events=s3:ObjectAccessed:*&events=s3:BucketCreated:*");
@@ -517,7 +517,7 @@ class RemoteGatewayTest {
         return lines;
     }
 
-    /** A gateway that ends writes what has not come to its time. */
+    /** A stopping gateway flushes its buffered log records. */
     @Test
     void aBucketGetsTheAccessLogOfAnother() throws Exception {
         for (String bucket : List.of("watched", "records")) local.createBucket(request -> request.bucket(bucket));
@@ -548,7 +548,7 @@ class RemoteGatewayTest {
                 .anyMatch(line -> line.contains(" REST.GET.OBJECT c \"GET /watched/c HTTP/1.1\" 404 NoSuchKey "))
                 .anyMatch(line -> line.contains(":user/anna ") && line.contains(" REST.POST.MULTI_OBJECT_DELETE - "))
                 .anyMatch(line -> line.contains(" BATCH.DELETE.OBJECT a%20b \"-\" 204 - "));
-        // Not before, because the other gateway adds this request to the log after some seconds.
+        // Checked last, because the other gateway would log this request a few seconds later.
         assertThat(local.getBucketLogging(request -> request.bucket("watched")).loggingEnabled()).isEqualTo(log);
     }
 

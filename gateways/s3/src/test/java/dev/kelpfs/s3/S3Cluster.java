@@ -19,9 +19,9 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** A master, a volume server, a filer and an S3 gateway in this process, on free ports. */
+/** An in-process master, volume server, filer and S3 gateway on free ports. */
 final class S3Cluster implements AutoCloseable {
-    /** For each bucket: the tests have hundreds. */
+    /** Grows one volume per bucket, because the tests create hundreds of buckets. */
     private static final GrowthSettings ONE_VOLUME = new GrowthSettings(1, 1, 1, 1, 0.9, false, false);
 
     private final ClusterRuntime runtime = new ClusterRuntime(RealDisk.create());
@@ -50,7 +50,7 @@ final class S3Cluster implements AutoCloseable {
         return new S3Cluster(directory, identities, options);
     }
 
-    /** Starts another gateway, which reaches the filer over the network as {@code weed s3} does. */
+    /** Starts another gateway that connects to the filer over the network, as {@code weed s3} does. */
     S3Server startGateway(UnaryOperator<S3Config> settings) throws IOException {
         S3Config config = settings.apply(new S3Config(LOOPBACK, Identities.NONE));
         S3Server started = S3Server.start(config, List.of(cluster.filer().address()), runtime.environment());
@@ -62,17 +62,17 @@ final class S3Cluster implements AutoCloseable {
         return gateway;
     }
 
-    /** What the gateway sends to targets of the kind {@code test}. */
+    /** Returns the events that the gateway sends to targets of kind {@code test}. */
     ReceivedEvents events() {
         return events;
     }
 
-    /** {@code host:port} of the filer. */
+    /** Returns the filer's {@code host:port}. */
     String filer() {
         return cluster.filer().address().http();
     }
 
-    /** What the gateway sees of the filer. */
+    /** Returns the gateway's view of the filer. */
     FileTree files() {
         return files;
     }

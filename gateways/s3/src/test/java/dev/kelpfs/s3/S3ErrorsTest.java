@@ -24,7 +24,7 @@ class S3ErrorsTest {
         }
     }
 
-    /** Users are strangers: what servers say to each other stays in the log. */
+    /** Users are untrusted, so internal error details must stay in the log. */
     @Test
     void nobodyLearnsWhatServersSayToEachOther() {
         for (KelpException.Reason reason : KelpException.Reason.values()) {

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * What clients of SeaweedFS rely on: exchanges that were recorded with it are played again. Where a case has a {@code quirk},
- * SeaweedFS does something else, and the case says what is right.
+ * Replays exchanges recorded against SeaweedFS to verify the behavior that its clients rely on. In a case with a
+ * {@code quirk}, SeaweedFS behaves differently and the case specifies the correct response.
  */
 class S3ExchangesTest {
     private static final List<String> FILES = List.of(

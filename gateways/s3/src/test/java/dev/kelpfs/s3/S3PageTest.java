@@ -12,12 +12,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The settings that {@code docs/s3.md} shows are understood. Other tests, and {@code proof/s3-clients/run}, type its commands. */
+/**
+ * Checks that the configuration examples in {@code docs/s3.md} parse. Other tests and {@code proof/s3-clients/run} run
+ * its commands.
+ */
 class S3PageTest {
     private static final Path PAGE = Path.of("").toAbsolutePath().getParent().getParent().resolve("docs/s3.md");
     private static final String INDENT = "    ";
 
-    /** The lines of the example that begins with a text. */
+    /** Returns the lines of the example that starts with the given text. */
     private static List<String> example(String start) throws IOException {
         return Files.readAllLines(PAGE).stream().dropWhile(line -> !line.startsWith(INDENT + start))
                 .takeWhile(line -> line.startsWith(INDENT)).map(String::strip).toList();

@@ -40,7 +40,9 @@ import software.amazon.awssdk.services.s3.model.Tag;
 import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.model.Credentials;
 
-/** The SDK of AWS for Java at its defaults: signed chunks with trailers, checksums, uploads in parts. */
+/**
+ * Tests the AWS SDK for Java with its default settings: signed chunks with trailers, checksums and multipart uploads.
+ */
 @ExtendWith(TestDirectories.class)
 class SdkClientTest {
     private static final int PART_BYTES = 5 << 20;
@@ -67,7 +69,10 @@ class SdkClientTest {
                 .httpClient(UrlConnectionHttpClient.create()).build();
     }
 
-    /** While programs on this machine need no key, a made-up one does no harm; the key of a session is none. */
+    /**
+     * While local clients need no credentials, an arbitrary key is accepted, but a session key still gets only its own
+     * permissions.
+     */
     @Test
     void aSessionIsNarrowAlsoWhileNoKeyIsNeeded() {
         client.createBucket(request -> request.bucket("narrow"));
@@ -121,7 +126,7 @@ class SdkClientTest {
         byte[] content = random(PART_BYTES + 1000);
         String id = client.createMultipartUpload(request -> request.bucket("films").key("film").contentType("video/mp4")).uploadId();
         List<CompletedPart> parts = new ArrayList<>();
-        // The second one first: parts come in any order.
+        // Upload the second part first: parts may arrive in any order.
         for (int number = 2; number > 0; number--) {
             int from = (number - 1) * PART_BYTES;
             byte[] part = Arrays.copyOfRange(content, from, Math.min(content.length, from + PART_BYTES));
@@ -199,7 +204,7 @@ class SdkClientTest {
         assertThat(client.getObjectAsBytes(request -> request.bucket("tagged").key("b")).asUtf8String()).isEqualTo("a");
     }
 
-    /** Tools note the time of a file in its metadata, and set it later by copying the object onto itself. */
+    /** Tools store a file's timestamp in its metadata, and update it later by copying the object onto itself. */
     @Test
     void newMetadataLeaveTheDataWhereItIs() throws Exception {
         client.createBucket(request -> request.bucket("noted"));

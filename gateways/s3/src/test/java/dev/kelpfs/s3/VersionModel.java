@@ -9,16 +9,24 @@ import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** The versions that a bucket must have, newest first for each key. */
+/** Model of the versions that a bucket should contain, newest first for each key. */
 final class VersionModel {
     private static final String NULL = "null";
 
     private final Map<String, List<Version>> versions = new HashMap<>();
 
-    /** @param content null for a delete marker */
+    /**
+     * An object version.
+     *
+     * @param content null for a delete marker
+     */
     private record Version(String id, @Nullable String content) {}
 
-    /** @param id null for an object without versions */
+    /**
+     * Adds a version.
+     *
+     * @param id null for an unversioned object
+     */
     void put(String key, @Nullable String id, @Nullable String content) {
         String known = id == null ? NULL : id;
         if (known.equals(NULL)) delete(key, NULL);
@@ -33,18 +41,18 @@ final class VersionModel {
         return versions.computeIfAbsent(key, unknown -> new ArrayList<>());
     }
 
-    /** The id of any version. */
+    /** Returns the id of a random version. */
     Optional<String> any(String key, Random random) {
         List<Version> all = of(key);
         return all.isEmpty() ? Optional.empty() : Optional.of(all.get(random.nextInt(all.size())).id);
     }
 
-    /** The content of the latest version; empty if the object does not exist. */
+    /** Returns the content of the latest version, or empty if the object does not exist. */
     Optional<String> latest(String key) {
         return of(key).isEmpty() ? Optional.empty() : Optional.ofNullable(of(key).getFirst().content);
     }
 
-    /** Contents by the ids of versions, without delete markers. */
+    /** Returns the contents by version id, excluding delete markers. */
     Map<String, String> contents(String key) {
         Map<String, String> contents = new LinkedHashMap<>();
         for (Version each : of(key)) {
@@ -53,7 +61,7 @@ final class VersionModel {
         return contents;
     }
 
-    /** Key, id, and whether it is the latest, for each version or delete marker. */
+    /** Returns a line for each version or delete marker, with its key, its id and whether it is the latest. */
     List<String> list(List<String> keys, boolean markers) {
         List<String> lines = new ArrayList<>();
         for (String key : keys) {

@@ -63,7 +63,7 @@ import software.amazon.awssdk.services.s3.model.Tag;
 import software.amazon.awssdk.services.s3.model.Transition;
 import software.amazon.awssdk.services.s3.model.TransitionStorageClass;
 
-/** Versions, delete markers, object lock, and lifecycle rules for versions, with the SDK of AWS. */
+/** Tests versioning, delete markers, Object Lock and lifecycle rules for versions, using the AWS SDK. */
 @ExtendWith(TestDirectories.class)
 class VersionsTest {
     private static final List<String> KEYS = List.of("a", "a b", "a-b", "a-b.txt", "a.txt", "a.v", "a/", "a/b", "a/b-1", "a0", "ä/1");
@@ -112,12 +112,12 @@ class VersionsTest {
             request.run();
             return "";
         } catch (S3Exception refused) {
-            // Responses to HEAD have no document, and so no code.
+            // HEAD responses have no body, and therefore no error code.
             return refused.awsErrorDetails().errorCode() == null ? "" + refused.statusCode() : refused.awsErrorDetails().errorCode();
         }
     }
 
-    /** Random writes and deletions, compared with a simple model of the same versions. */
+    /** Applies random writes and deletes, and compares the result with a simple model. */
     @Test
     void everyVersionIsKeptInOrder() {
         long seed = System.nanoTime();
@@ -239,7 +239,10 @@ class VersionsTest {
         assertThat(get("parts", "k", before)).isEqualTo("before");
     }
 
-    /** The first releases of SeaweedFS with versions wrote plain times into the ids, and times of null versions in seconds. */
+    /**
+     * The first SeaweedFS releases with versioning encoded plain timestamps in version ids, and stored null version
+     * times in seconds.
+     */
     @Test
     void versionsOfTheReferenceAreRead() throws Exception {
         create("old", BucketVersioningStatus.ENABLED);
@@ -289,7 +292,7 @@ class VersionsTest {
                 .objectLockRetainUntilDate(tomorrow), RequestBody.fromString("strict")).versionId();
         assertThat(codeOf(() -> client.deleteObject(
                 request -> request.bucket("locked").key("s").versionId(strict).bypassGovernanceRetention(true)))).isEqualTo("AccessDenied");
-        // Nor does it go with a directory above it, past the gateway.
+        // Deleting a parent directory directly on the filer must fail too.
         for (String above : List.of("/buckets/locked/s.versions", "/buckets/locked", "/buckets")) {
             RawHttpClient.RawResponse answer =
                     RawHttpClient.send(cluster.filer(), "DELETE", above + "?recursive=true", Map.of(), new byte[0]);
@@ -305,7 +308,7 @@ class VersionsTest {
         assertThatThrownBy(() -> get("locked", "k", kept)).hasMessageContaining("version");
     }
 
-    /** The upload has the lock that the object will get, and must go when it is complete. */
+    /** The upload carries the lock settings for the final object, but must still be removed on completion. */
     @Test
     void anUploadInPartsBecomesALockedObject() {
         client.createBucket(request -> request.bucket("locked-parts").objectLockEnabledForBucket(true));
@@ -375,12 +378,12 @@ class VersionsTest {
         assertThat(get("archive", "k", old)).isEqualTo("old version");
     }
 
-    /** What was read at the start of a request must not decide about the change at its end. */
+    /** Settings read at the start of a request must not determine the write at its end. */
     @Test
     void aWriteFollowsTheCurrentSettingsOfItsBucket() throws Exception {
         client.createBucket(request -> request.bucket("switched"));
         List<EntryPath> reads = new ArrayList<>();
-        // A transaction that needs more locks begins again.
+        // A transaction restarts when it needs more locks.
         AtomicInteger attempts = new AtomicInteger();
         FileTree counted = new ForwardingFileTree(cluster.files()) {
             @Override

@@ -18,14 +18,18 @@ import org.apache.sshd.common.session.SessionContext;
 import org.apache.sshd.server.session.ServerSession;
 
 /**
- * Connects the logins of sessions with the users. The library has verified signatures, and that a certificate is valid now.
+ * Maps SSH logins to users. The SSH library verifies signatures and certificate validity periods.
  *
- * @param authorities whose certificates are accepted
+ * @param authorities the CAs whose certificates are accepted
  */
 record Authentication(SftpUsers users, List<PublicKey> authorities) {
     private static final AttributeKey<SftpUser> USER = new AttributeKey<>();
 
-    /** @throws IOException if a line is no public key */
+    /**
+     * Parses the CA keys and creates an authenticator.
+     *
+     * @throws IOException if a line is not a public key
+     */
     static Authentication of(SftpUsers users, List<String> authorities) throws IOException {
         List<PublicKey> keys = new ArrayList<>();
         for (String line : authorities) {

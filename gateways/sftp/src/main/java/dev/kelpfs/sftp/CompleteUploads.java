@@ -13,7 +13,7 @@ import java.util.Set;
 import org.apache.sshd.common.session.Session;
 import org.apache.sshd.scp.common.helpers.DefaultScpFileOpener;
 
-/** Stores files of the old protocol of {@code scp} only if all announced bytes have come. */
+/** Stores a file uploaded with the legacy {@code scp} protocol only if all declared bytes were received. */
 final class CompleteUploads extends DefaultScpFileOpener {
     @Override
     public OutputStream openWrite(Session session, Path file, long size, Set<PosixFilePermission> permissions, OpenOption... options)

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the connections to a server, whether somebody has logged in or not. Those above the limit are closed at once. Safe for all
- * threads.
+ * Limits the number of connections to a server, authenticated or not. Connections over the limit are closed
+ * immediately. Thread-safe.
  */
 final class SessionPlaces implements SessionListener {
     private static final Logger LOG = LoggerFactory.getLogger(SessionPlaces.class);

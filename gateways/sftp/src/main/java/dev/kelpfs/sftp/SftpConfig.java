@@ -8,29 +8,30 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The settings of an SFTP server.
+ * SFTP server configuration.
  *
- * @param server its port is that of SSH
- * @param identities those of files and of the environment; others are in the filer
- * @param users reads the file of users
- * @param hostKeys private keys as PEM or in the form of OpenSSH, with the name of each file; without one the filer keeps a key
- * @param authorities public keys that sign certificates of users, one a line
- * @param logins how users log in
+ * @param server the server settings, whose port is the SSH port
+ * @param identities identities from files and the environment; others are stored in the filer
+ * @param users reads the users file
+ * @param hostKeys private keys in PEM or OpenSSH format, each with its file name; if there are none, a key is kept in
+ *     the filer
+ * @param authorities the public keys of the CAs that sign user certificates, one per line
+ * @param logins the authentication settings
  */
 public record SftpConfig(
         ServerSettings server, Identities identities, SftpUsers.Source users, List<HostKeyFile> hostKeys, List<String> authorities,
         Logins logins) {
-    /** A private key. */
+    /** A private host key. */
     public record HostKeyFile(String name, String text) {}
 
     /**
-     * How users log in.
+     * Authentication settings.
      *
-     * @param methods {@code password} and {@code publickey}
-     * @param attempts after which a connection is closed
-     * @param banner text before the login; may be empty
-     * @param time for the login
-     * @param aliveInterval time without data after which the server sends a message, to notice broken connections
+     * @param methods the enabled methods, {@code password} and {@code publickey}
+     * @param attempts the number of attempts after which the connection is closed
+     * @param banner text shown before login; may be empty
+     * @param time the login timeout
+     * @param aliveInterval the idle time after which the server sends a keep-alive to detect broken connections
      */
     public record Logins(Set<String> methods, int attempts, String banner, Duration time, Duration aliveInterval) {
         public Logins {

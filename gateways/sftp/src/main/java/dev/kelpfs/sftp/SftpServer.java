@@ -52,28 +52,32 @@ import org.jspecify.annotations.Nullable;
 public final class SftpServer {
     private static final String KIND = "SFTP server";
     private static final String PROTOCOL = "SSH";
-    /** Of one connection. */
+    /** Maximum number of channels per connection. */
     private static final int MOST_CHANNELS = 100;
-    /** Of one channel. */
+    /** Maximum number of open files per channel. */
     private static final int MOST_OPEN_FILES = 1000;
 
     private SftpServer() {}
 
     /**
-     * Starts a server for a filer in this process.
+     * Starts a server backed by a filer in this process.
      *
-     * @throws IOException if the port cannot be bound, or a key or the file of users cannot be used
+     * @throws IOException if the port cannot be bound, or a key or the users file is unusable
      */
     public static Server start(SftpConfig config, LocalFiles files, ServerEnvironment environment) throws IOException {
         FileTree tree = new LocalFileTree(files);
         return Server.start(KIND, config.server(), environment, server -> wire(server, config, tree));
     }
 
-    /** Starts a server for filers in other processes. @param filers with the same files; the first that answers is used */
+    /**
+     * Starts a server backed by remote filers.
+     *
+     * @param filers filers that serve the same namespace; the first to respond is used
+     */
     public static Server start(SftpConfig config, List<ServerAddress> filers, ServerEnvironment environment) throws IOException {
         ClusterKey calls = new ClusterKey(config.server().security().clusterKey(), environment.clock());
         ClientTls tls = new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), calls);
-        // The keys are known when the server is made, which needs the files.
+        // The keys are only available once the server is created, which in turn needs the file tree.
         AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
         RemoteFileTree remote = RemoteFileTree.connect(
                 FilerClientOptions.of(filers).withTls(tls).forServer(),
@@ -93,12 +97,12 @@ public final class SftpServer {
         SftpUsers users = SftpUsers.open(config.users(), identities, new FileAccess(files, identities, environment.clock()));
         server.onReload(users::reload);
         SshServer ssh = SshServer.setUpDefaultServer();
-        // Closed after the sessions: it waits until their interrupted uploads are kept.
+        // Closed after the sessions, so that it waits until their interrupted uploads have been saved.
         ExecutorService leftovers = server.addPart(
                 Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("kelp-sftp-leftover-", 0).factory()));
         ssh.setKeyPairProvider(KeyPairProvider.wrap(hostKeys(config, files, environment)));
         ssh.addSessionListener(new SessionPlaces());
-        // Each has threads and memory of its own.
+        // Each channel has its own threads and memory.
         CoreModuleProperties.MAX_CONCURRENT_CHANNELS.set(ssh, MOST_CHANNELS);
         SftpModuleProperties.MAX_OPEN_HANDLES_PER_SESSION.set(ssh, MOST_OPEN_FILES);
         authenticate(ssh, config.logins(), Authentication.of(users, config.authorities()));
@@ -136,7 +140,7 @@ public final class SftpServer {
         ssh.setPublickeyAuthenticator(authentication::byKey);
         CoreModuleProperties.MAX_AUTH_REQUESTS.set(ssh, logins.attempts());
         CoreModuleProperties.AUTH_TIMEOUT.set(ssh, logins.time());
-        // A mounted directory may be idle for days; broken connections are found by the messages that follow.
+        // A mounted directory may be idle for days; broken connections are detected by the keep-alives below.
         CoreModuleProperties.IDLE_TIMEOUT.set(ssh, Duration.ZERO);
         if (logins.aliveInterval().isPositive()) ssh.setSessionHeartbeat(HeartbeatType.IGNORE, logins.aliveInterval());
         if (!logins.banner().isEmpty()) CoreModuleProperties.WELCOME_BANNER.set(ssh, logins.banner());

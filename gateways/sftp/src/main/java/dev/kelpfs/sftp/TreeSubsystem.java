@@ -32,15 +32,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The SFTP protocol over the files of a session. It differs from the library's own in three ways: attributes are those of the open file and
- * not of its path, a listing is one request to the filer, and an upload that the client has not closed never becomes a file.
+ * The SFTP subsystem for a session's files. It differs from the library's in three ways: attributes come from the open
+ * file rather than its path, a listing takes one filer request, and an upload that the client did not close never
+ * becomes a file.
  */
 final class TreeSubsystem extends SftpSubsystem {
     private static final Logger LOG = LoggerFactory.getLogger(TreeSubsystem.class);
-    /** The last status that clients of version 3 know. */
+    /** The highest status code that version 3 clients understand. */
     private static final int LAST_KNOWN_STATUS = SftpConstants.SSH_FX_OP_UNSUPPORTED;
 
-    /** Numbers for the log, of all sessions of this process. */
+    /** Process-wide counter that correlates client errors with log entries. */
     private static final AtomicLong FAULTS = new AtomicLong();
 
     private TreeSubsystem(ChannelSession channel, SftpSubsystemConfigurator configuration) {
@@ -114,26 +115,32 @@ final class TreeSubsystem extends SftpSubsystem {
         }
     }
 
-    /** Newer codes arrive as "unknown status" at nearly all clients, so they become a failure with a text. */
+    /**
+     * Sends newer status codes as a generic failure with a message, because nearly all clients would report "unknown
+     * status".
+     */
     @Override
     protected void sendStatus(Buffer buffer, int id, int status, String message, String language) throws IOException {
         int known = status > LAST_KNOWN_STATUS && getVersion() <= SftpConstants.SFTP_V3 ? SftpConstants.SSH_FX_FAILURE : status;
         super.sendStatus(buffer, id, known, message, language);
     }
 
-    /** The log of the library is off, because it reports each client that goes away; faults of the server are told here. */
+    /**
+     * Sends an error and logs server faults. The library's own logging is off, because it reports every client
+     * disconnect.
+     */
     @Override
     protected void sendStatus(Buffer buffer, int id, Throwable failure, int command, Object... details) throws IOException {
-        // The filer refuses some changes only when the content of a file reaches it.
+        // The filer rejects some changes only when it receives the file's content.
         Throwable told = Refusals.find(failure);
         int status = SftpHelper.resolveSubstatus(told);
         if (Refusals.isExplained(told) && ((FileSystemException) told).getReason() != null) {
             sendStatus(buffer, id, status, ((FileSystemException) told).getReason(), "");
         } else if (Refusals.isExplained(told) || told instanceof EOFException) {
-            // The library tells only the kind.
+            // The library reports only the type of error.
             super.sendStatus(buffer, id, told, command, details);
         } else {
-            // What servers say to each other has their addresses, and paths of others.
+            // Internal errors can contain server addresses and other users' paths, so do not send them to the client.
             long number = FAULTS.incrementAndGet();
             if (failure instanceof IOException) LOG.warn("SFTP error #{}: {}", number, causeOf(told).getMessage());
             else LOG.error("SFTP error #{}", number, failure);
@@ -148,7 +155,7 @@ final class TreeSubsystem extends SftpSubsystem {
 
     @Override
     public void destroy(ChannelSession channel) {
-        // The library closes all handles now, as if the client had done so.
+        // The library is about to close all handles as if the client had closed them.
         if (fileSystem instanceof TreeFileSystem files) files.close();
         super.destroy(channel);
     }

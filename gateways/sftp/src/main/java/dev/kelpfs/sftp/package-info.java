@@ -1,4 +1,4 @@
-/** The files of a cluster over SFTP and SCP. Start at {@link dev.kelpfs.sftp.SftpServer}. */
+/** Serves a cluster's files over SFTP and SCP. Start at {@link dev.kelpfs.sftp.SftpServer}. */
 @NullMarked
 package dev.kelpfs.sftp;
 

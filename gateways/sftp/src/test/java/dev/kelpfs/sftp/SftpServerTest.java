@@ -57,7 +57,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs real clients against an in-process SFTP server. Tests of programs that are not installed are skipped. */
+/** Runs real clients against an in-process SFTP server. Tests are skipped if their client is not installed. */
 @ExtendWith(TestDirectories.class)
 class SftpServerTest {
     private static final String PASSWORD = "rain at noon";
@@ -174,7 +174,10 @@ class SftpServerTest {
         }
     }
 
-    /** The file was given up before the filer refused to delete its directory; the close reported success. */
+    /**
+     * Regression test: the open file was discarded before the filer rejected the deletion of its directory, yet close
+     * reported success.
+     */
     @Test
     void openFilesOutlastTheRefusedDeletionOfTheirDirectory() throws Exception {
         try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
@@ -283,7 +286,7 @@ class SftpServerTest {
                 .isInstanceOfSatisfying(SftpException.class, failure -> assertThat(failure.getStatus()).isEqualTo(status));
     }
 
-    /** Compares a file that is written, shortened and read at random places with an array. */
+    /** Writes, truncates and reads a file at random offsets, and compares it with an in-memory array. */
     @Test
     void aFileCanBeWrittenAnywhere() throws Exception {
         SplittableRandom random = Seed.announced("SftpServerTest").random();

@@ -11,19 +11,27 @@ import java.io.IOException;
 import java.util.Locale;
 
 /**
- * A request whose sender is known.
+ * An authenticated request.
  *
- * @param path entry that it is about
- * @param conditions in the header {@code If}, which hold
+ * @param path the entry that the request targets
+ * @param conditions conditions from the {@code If} header, which are known to hold
  */
 record DavCall(Request request, EntryPath path, Caller caller, IfHeader conditions) {
-    /** For the properties of a file, which have 64 KiB. As objects, small elements take fifty times as much. */
+    /**
+     * Sized for a file's properties, which are limited to 64 KiB. Once parsed, small elements take fifty times as much
+     * memory.
+     */
     private static final int MAX_DOCUMENT_BYTES = 256 << 10;
 
     /** How far below a directory a request reaches. */
     enum Depth { ZERO, ONE, INFINITY }
 
-    /** The header {@code Depth}. @param otherwise without one @throws HttpException 400 for an unknown value */
+    /**
+     * Returns the value of the {@code Depth} header.
+     *
+     * @param defaultDepth value to use if the header is absent
+     * @throws HttpException 400 for an unknown value
+     */
     Depth depth(Depth otherwise) {
         String text = request.header("depth").orElse("");
         return switch (text.toLowerCase(Locale.ROOT)) {
@@ -35,12 +43,16 @@ record DavCall(Request request, EntryPath path, Caller caller, IfHeader conditio
         };
     }
 
-    /** The lock tokens that the request brings. */
+    /** Returns the lock tokens submitted with the request. */
     Submitted submitted() {
         return new Submitted(conditions.tokens(), caller.identity().name());
     }
 
-    /** The body, if it is a document. @throws HttpException 413 if it is too long */
+    /**
+     * Reads the request body as a document.
+     *
+     * @throws HttpException 413 if it is too large
+     */
     byte[] document() throws IOException {
         try (BodyInputStream body = new BodyInputStream(request.body())) {
             byte[] document = body.readNBytes(MAX_DOCUMENT_BYTES + 1);

@@ -16,13 +16,16 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
 
-/** Answers all requests: finds out who asks, checks the header {@code If}, and calls the handler of the method. Safe for all threads. */
+/**
+ * Entry point for all requests: authenticates the caller, evaluates the {@code If} header, and dispatches to the
+ * method's handler. Thread-safe.
+ */
 final class DavHandler implements BlockingHandler {
     private final DavTree tree;
     private final Logins logins;
     private final Map<String, Method> methods;
 
-    /** Handles one method. */
+    /** Handler for one HTTP method. */
     @FunctionalInterface
     interface Method {
         Response handle(DavCall call) throws IOException, InterruptedException;
@@ -37,7 +40,7 @@ final class DavHandler implements BlockingHandler {
     @Override
     public Response handle(Request request) throws IOException, InterruptedException {
         String name = request.method().name();
-        // Windows asks for the class of the server before it asks its user for a password.
+        // Windows queries the server's compliance class before it prompts for a password.
         if (name.equals("OPTIONS")) return options();
         Method method = methods.get(name);
         if (method == null) return Response.error(405, "method " + name + " is not allowed; see the Allow header").header("Allow", allowed());
@@ -50,13 +53,17 @@ final class DavHandler implements BlockingHandler {
         } catch (KelpException failed) {
             throw unstored(failed);
         } catch (UncheckedIOException failed) {
-            // The rights of the caller could not be read.
+            // The caller's permissions could not be read.
             if (failed.getCause() instanceof FilerException refused) throw refusal(refused);
             throw failed.getCause();
         }
     }
 
-    /** What the masters and volume servers could not do. @throws KelpException if it is a fault */
+    /**
+     * Maps a master or volume server failure to an HTTP error.
+     *
+     * @throws KelpException if it is an internal error
+     */
     private static HttpException unstored(KelpException failed) throws KelpException {
         return switch (failed.reason()) {
             case UNAVAILABLE -> new HttpException(503, "the storage servers are unavailable; try again later");
@@ -84,7 +91,7 @@ final class DavHandler implements BlockingHandler {
         return new DavCall(request, path, caller, conditions);
     }
 
-    /** The state of resources, as conditions ask for it. */
+    /** Resource state for evaluating conditions. */
     private final class Stored implements IfHeader.State {
         private final Request request;
         private final EntryPath path;
@@ -104,7 +111,7 @@ final class DavHandler implements BlockingHandler {
 
         @Override
         public boolean hasTag(String resource, String tag) throws IOException {
-            // Nobody learns the tags of others' files by trying.
+            // Do not let callers probe the ETags of files that they cannot see.
             Optional<EntryPath> place = find(resource).filter(found -> tree.access().shows(caller, found));
             Optional<Entry> entry = place.isEmpty() ? Optional.empty() : tree.files().find(place.get());
             return entry.map(DavTree::tag).filter(tag::equals).isPresent();
@@ -116,7 +123,11 @@ final class DavHandler implements BlockingHandler {
         }
     }
 
-    /** What the filer refused. @throws FilerException if it failed, or the outcome is not known */
+    /**
+     * Maps a filer error to an HTTP error.
+     *
+     * @throws FilerException if the filer failed or the outcome is unknown
+     */
     private static HttpException refusal(FilerException failed) throws FilerException {
         String reason = failed.explanation();
         return switch (failed.reason()) {

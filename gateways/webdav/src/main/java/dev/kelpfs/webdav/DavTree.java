@@ -19,29 +19,41 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The files, and the checks that several methods share. */
+/** The file tree, plus checks shared by several method handlers. */
 record DavTree(FileTree files, UrlPaths urls, FileAccess access, StoredLocks locks, InstantSource clock) {
     private static final int CONFLICT = 409;
 
-    /** The entry of a request. @throws HttpException 404 if there is none, or 403 if the sender may not know that */
+    /**
+     * Returns the entry at a path.
+     *
+     * @throws HttpException 404 if it does not exist, or 403 if the caller is not allowed to know that
+     */
     Entry require(DavCall call, EntryPath path) throws IOException {
         Optional<Entry> found = files.find(path);
         if (found.isEmpty() && !access.shows(call.caller(), path)) throw denied(call, path);
         return found.orElseThrow(() -> new HttpException(404, path + " does not exist"));
     }
 
-    /** @throws HttpException 403 if the sender may not do this */
+    /**
+     * Checks that the caller may perform an operation on a path.
+     *
+     * @throws HttpException 403 if access is denied
+     */
     void requireAllowed(DavCall call, Use use, EntryPath path) {
         if (!access.allows(call.caller(), use, path)) throw denied(call, path);
     }
 
-    /** The same for a directory with everything in it. */
+    /** Like {@link #requireAllowed}, but for a directory and everything in it. */
     void requireTreeAllowed(DavCall call, Use use, EntryPath path) throws IOException {
         if (!access.allowsTree(call.caller(), use, path)) throw denied(call, path);
         if (access.isByFile(call.caller(), path)) visitFilesBelow(path, file -> requireAllowed(call, use, file));
     }
 
-    /** Whether the sender may write everything in a directory where a move puts it. @throws HttpException 403 if not */
+    /**
+     * Checks that the caller may write every destination path of a directory move.
+     *
+     * @throws HttpException 403 if access is denied
+     */
     void requireNewPathsAllowed(DavCall call, EntryPath from, EntryPath to) throws IOException {
         if (!access.allowsTree(call.caller(), Use.WRITE, to)) throw denied(call, to);
         if (access.isByFile(call.caller(), to)) visitFilesBelow(from, file -> requireAllowed(call, Use.WRITE, file.moved(from, to)));
@@ -62,20 +74,29 @@ record DavTree(FileTree files, UrlPaths urls, FileAccess access, StoredLocks loc
         return new HttpException(403, call.caller().identity().name() + " is not allowed to " + call.request().method() + " " + path);
     }
 
-    /** @throws HttpException 409 if a new entry would have no directory: clients must create each by itself (RFC 4918, 9.3.1) */
+    /**
+     * Checks that the parent directory exists.
+     *
+     * @throws HttpException 409 if it is missing: clients must create each directory explicitly (RFC 4918, 9.3.1)
+     */
     void requireParent(EntryPath path) throws IOException {
         boolean isThere = path.isRoot() || files.find(path.parent()).filter(EntryMode::isDirectory).isPresent();
         if (!isThere) throw new HttpException(CONFLICT, "directory " + path.parent() + " does not exist; create it first");
     }
 
-    /** The entity tag in quotes; empty for directories. */
+    /** Returns the quoted ETag, or an empty string for a directory. */
     static String tag(Entry entry) {
         if (EntryMode.isDirectory(entry)) return "";
         return "\"" + EntryContent.etag(entry).orElseGet(
                 () -> Long.toHexString(entry.getAttributes().getMtime()) + "-" + EntryContent.size(entry)) + "\"";
     }
 
-    /** @throws HttpException 412 if {@code If-Match}, {@code If-None-Match} or a date forbid a change of this entry */
+    /**
+     * Evaluates the request's HTTP preconditions.
+     *
+     * @throws HttpException 412 if {@code If-Match}, {@code If-None-Match} or a date condition forbids changing this
+     *     entry
+     */
     static void requirePreconditions(Request request, Optional<Entry> current) {
         String tag = current.map(entry -> EntryMode.isDirectory(entry) ? "\"\"" : tag(entry)).orElse("");
         long modified = current.map(entry -> entry.getAttributes().getMtime()).orElse(0L);

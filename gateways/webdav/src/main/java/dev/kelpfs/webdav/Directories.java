@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 
-/** MKCOL and DELETE. */
+/** Handles MKCOL and DELETE. */
 record Directories(DavTree tree) {
     private static final int DIRECTORY_MODE = EntryMode.DIRECTORY | 0755;
 

@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** LOCK and UNLOCK. */
+/** Handles LOCK and UNLOCK. */
 record LockRequests(DavTree tree, RandomGenerator random) {
     private static final long MOST_SECONDS = 3600;
     private static final int CREATED = 201;
@@ -42,7 +42,7 @@ record LockRequests(DavTree tree, RandomGenerator random) {
                 granted.lock());
     }
 
-    /** Clients renew their locks, so those of clients that are gone end soon. */
+    /** Parses and caps the lock timeout. Clients refresh their locks, so the locks of dead clients expire soon. */
     private static long seconds(String header) {
         Matcher wanted = SECONDS.matcher(header);
         return wanted.find() ? Math.clamp(Long.parseLong(wanted.group(1)), 1, MOST_SECONDS) : MOST_SECONDS;

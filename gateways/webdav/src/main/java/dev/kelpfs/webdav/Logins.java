@@ -16,18 +16,18 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Finds out who sends a request. A login has the id of an access key as its name and the secret key as its password (RFC 7617). As long as
- * there is only the key of the first start, programs on the same machine need none.
+ * Authenticates requests. The user name is an access key id and the password is its secret key (RFC 7617). While the
+ * key generated at first startup is the only one, clients on the same machine need no credentials.
  *
- * @param isEncrypted whether the port speaks TLS
- * @param acceptsPlain whether passwords from other machines are accepted without TLS
- * @param proxies whose headers say who the client is
+ * @param isEncrypted whether the port uses TLS
+ * @param acceptsPlain whether passwords from remote clients are accepted without TLS
+ * @param proxies proxies whose headers are trusted to identify the client
  */
 record Logins(StoredIdentities identities, boolean isEncrypted, boolean acceptsPlain, TrustedProxies proxies) {
     private static final String SCHEME = "Basic ";
     private static final Identity LOCAL = Identity.administrator("admin");
 
-    /** Either who asks, or the answer that refuses the request. */
+    /** Either the authenticated caller or the response that rejects the request. */
     record Login(Optional<Caller> caller, Optional<Response> refusal) {
         private static Login refused(Response response) {
             return new Login(Optional.empty(), Optional.of(response));
@@ -66,13 +66,13 @@ record Logins(StoredIdentities identities, boolean isEncrypted, boolean acceptsP
                 .filter(holder -> isSecret(holder.key(), password)).map(Identities.KeyHolder::identity);
     }
 
-    /** Takes the same time for every wrong password of one length. */
+    /** Compares in constant time for all passwords of a given length. */
     private static boolean isSecret(AccessKey key, byte[] password) {
         return MessageDigest.isEqual(key.secret().getBytes(UTF_8), password);
     }
 
     private static Login as(Identity identity, boolean isAnonymous, Request request, boolean isSecure) {
-        // Of the headers of a trusted proxy, this one has the client's address alone.
+        // After the proxy headers are cleaned, this one holds only the client's address.
         String address = request.header("x-forwarded-for").orElseGet(() -> request.remoteAddress().getAddress().getHostAddress());
         return new Login(Optional.of(new Caller(identity, isAnonymous, address, isSecure, request::header)), Optional.empty());
     }

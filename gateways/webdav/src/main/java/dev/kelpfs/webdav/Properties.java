@@ -21,12 +21,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** PROPFIND and PROPPATCH. */
+/** Handles PROPFIND and PROPPATCH. */
 record Properties(DavTree tree) {
     private static final int MULTI_STATUS = 207;
     private static final int PAGE = 1000;
     private static final int MOST_BELOW = 20_000;
-    /** Of an answer about a whole tree, which is made in memory. */
+    /** Maximum size of a response for a whole tree, which is built in memory. */
     private static final int MOST_CHARACTERS = 64 << 20;
     private static final String BEGIN = "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n<D:multistatus xmlns:D=\"DAV:\">\n";
     private static final String END = "</D:multistatus>\n";
@@ -34,7 +34,7 @@ record Properties(DavTree tree) {
 
     private record Found(EntryPath path, Entry entry) {}
 
-    /** The description of one request. */
+    /** Per-request listing context. */
     private record Listing(DavCall call, PropertyRequest wanted, Locks locks) {}
 
     Response find(DavCall call) throws IOException {
@@ -67,7 +67,7 @@ record Properties(DavTree tree) {
         return Response.of(MULTI_STATUS).header("Content-Type", TYPE).body(out.append(END).toString());
     }
 
-    /** Sends the rest of a large directory while it is read. */
+    /** Streams the rest of a large directory as it is listed. */
     private void stream(Listing listing, EntryPath directory, String last, StringBuilder out, BodySink sink)
             throws IOException, InterruptedException {
         String after = last;
@@ -98,7 +98,11 @@ record Properties(DavTree tree) {
         }
     }
 
-    /** @throws HttpException 403 if there are too many entries for one answer */
+    /**
+     * Collects all visible entries below a directory.
+     *
+     * @throws HttpException 403 if there are too many entries for one response
+     */
     private void collect(DavCall call, EntryPath directory, List<Found> below) throws IOException {
         List<Found> here = new ArrayList<>();
         tree.files().list(directory, NameRange.ALL, entry -> {

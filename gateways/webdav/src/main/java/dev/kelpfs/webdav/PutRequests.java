@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * PUT. The content is stored first, and becomes the file only when it is whole: an upload that breaks off, or that a condition or a lock
- * refuses, changes nothing.
+ * Handles PUT. The content is stored first and is committed to the file only when complete, so an upload that is
+ * aborted, or rejected by a precondition or a lock, changes nothing.
  */
 record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
     private static final int FILE_MODE = 0644;
@@ -29,7 +29,10 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
     private static final int CREATED = 201;
     private static final int REPLACED = 204;
 
-    /** Checks the entry that is replaced, and makes the new one with the time of its change. Runs while the path is locked. */
+    /**
+     * Validates the entry being replaced and builds the new one with its modification time. Runs while the path is
+     * locked.
+     */
     @FunctionalInterface
     interface Replacement {
         Entry.Builder of(Optional<Entry> current) throws IOException;
@@ -44,7 +47,7 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
         }
         Optional<Long> modified = modified(request);
         String type = type(request, path);
-        // What is refused now is not uploaded first.
+        // Reject early, before the content is uploaded.
         requireReplaceable(call, tree.files().find(path));
         boolean[] isNew = new boolean[1];
         Entry stored = store(path, new BodyInputStream(request.body()), request.contentLength(), type, current -> {
@@ -69,7 +72,11 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
         else locks.requireNameUnlocked(call.path(), call.submitted());
     }
 
-    /** Stores content, and makes it the content of a file in one step. @param bytes -1 if the length is not known */
+    /**
+     * Stores content and atomically commits it to a file.
+     *
+     * @param bytes content length, or -1 if unknown
+     */
     Entry store(EntryPath path, InputStream content, long bytes, String type, Replacement replacement) throws IOException {
         WriteTerms terms = WriteTerms.of(type, bytes).placed(storage.place()).withChunksOf(storage.chunkBytes());
         return tree.files().write(path, content, terms, written -> written, written ->
@@ -91,14 +98,14 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
         if (current.isEmpty() || attributes.getFileMode() == 0) attributes.setFileMode(FILE_MODE);
     }
 
-    /** A file without content. */
+    /** Creates an entry for an empty file. */
     static Entry empty(EntryPath path, Instant now) {
         return Entry.newBuilder().setName(path.name()).setAttributes(FuseAttributes.newBuilder()
                 .setFileMode(FILE_MODE).setMtime(now.getEpochSecond()).setMtimeNs(now.getNano())
                 .setCrtime(now.getEpochSecond()).setCtime(now.getEpochSecond())).build();
     }
 
-    /** The time that clients for synchronization give a file, in seconds since 1970. */
+    /** Returns the modification time that sync clients supply, in seconds since the epoch. */
     private static Optional<Long> modified(Request request) {
         Optional<String> text = request.header("x-oc-mtime");
         try {

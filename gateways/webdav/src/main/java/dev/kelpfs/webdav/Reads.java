@@ -21,7 +21,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** GET and HEAD: the content of a file, or a page that lists a directory. */
+/** Handles GET and HEAD: serves a file's content or a directory listing page. */
 record Reads(DavTree tree, RangeResponses ranges) {
     private static final String OCTET_STREAM = "application/octet-stream";
     private static final int MOST_LISTED = 10_000;
@@ -46,7 +46,7 @@ record Reads(DavTree tree, RangeResponses ranges) {
             response.header("ETag", DavTree.tag(entry));
             ContentHeaders.lastModified(response, entry.getAttributes().getMtime());
             ContentHeaders.typeAndName(response, path.name(), entry.getAttributes().getMime(), ResponseOptions.NONE);
-            // The type is not guessed from the data: a browser would run uploaded files as web pages.
+            // Do not sniff the content type: a browser would run uploaded files as web pages.
             if (response.header("Content-Type").isEmpty()) response.header("Content-Type", OCTET_STREAM);
         });
     }
@@ -56,14 +56,14 @@ record Reads(DavTree tree, RangeResponses ranges) {
         throw new HttpException(403, path + " is encrypted by the S3 gateway and can only be read through it");
     }
 
-    /** The content of a file, which is fetched first if it is at a remote storage. */
+    /** Returns a file's content, fetching it first if it is in remote storage. */
     static ContentSource content(DavTree tree, EntryPath path, Entry entry) throws IOException {
         Entry here = tree.files().fetch(path, entry);
         if (!here.getContent().isEmpty()) return new InMemoryContent(here.getContent().toByteArray());
         return tree.files().content(here.getChunksList(), EntryContent.size(here));
     }
 
-    /** The length of a file whose content nobody asks for. */
+    /** Placeholder that supplies only the length, for requests that do not read the content. */
     private record NoContent(long bytes) implements ContentSource {
         @Override
         public void writeTo(BodySink sink, long from, long count) {
@@ -72,7 +72,7 @@ record Reads(DavTree tree, RangeResponses ranges) {
 
         @Override
         public void close() {
-            // There is nothing to close.
+            // Nothing to close.
         }
     }
 

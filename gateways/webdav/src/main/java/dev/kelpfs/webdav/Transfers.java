@@ -20,7 +20,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * COPY and MOVE. A directory that is replaced is renamed first and deleted last, so that a failure leaves the old files or the new ones.
+ * Handles COPY and MOVE. A directory that is being replaced is renamed first and deleted last, so that a failure leaves
+ * either the old files or the new ones.
  */
 record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
     private static final int CREATED = 201;
@@ -60,8 +61,8 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
     }
 
     /**
-     * Copies a directory, or a file over a directory. Each file is written where it belongs, because rules of that path may forbid to move
-     * it afterwards.
+     * Copies a directory, or a file over a directory. Each file is written directly to its final path, because that
+     * path's rules may forbid moving it afterwards.
      */
     private void copyTree(DavCall call, EntryPath from, Entry source, EntryPath to, boolean isReplaced, boolean isDeep) throws IOException {
         EntryPath old = beside(to);
@@ -83,7 +84,9 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         if (isReplaced) delete(old);
     }
 
-    /** Deletes what a failed copy has made. What others have stored there meanwhile stays. */
+    /**
+     * Deletes the entries created by a failed copy. Entries that other clients stored there in the meantime are kept.
+     */
     private void deleteCopies(EntryPath from, EntryPath to) throws IOException {
         Optional<Entry> source = tree.files().find(from);
         Optional<Entry> target = tree.files().find(to);
@@ -100,7 +103,9 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         });
     }
 
-    /** Copies have the time of their source, to the nanosecond. */
+    /**
+     * Returns whether an entry is a copy of the source. Copies keep the source's modification time, to the nanosecond.
+     */
     private static boolean isCopy(Entry source, Entry there) {
         boolean isDirectory = EntryMode.isDirectory(source);
         if (isDirectory || EntryMode.isDirectory(there)) return isDirectory && EntryMode.isDirectory(there);
@@ -109,13 +114,18 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
                 && source.getAttributes().getMtimeNs() == there.getAttributes().getMtimeNs();
     }
 
-    /** @return whether something is replaced @throws HttpException if the new place cannot be written */
+    /**
+     * Checks that the destination can be written.
+     *
+     * @return whether an existing entry will be replaced
+     * @throws HttpException if the destination is not writable
+     */
     private boolean requireFree(DavCall call, EntryPath from, EntryPath to) throws IOException {
         if (to.equals(from) || to.isBelow(from) || from.isBelow(to)) {
             throw new HttpException(403, "cannot copy or move " + from + " to " + to + ": one contains the other");
         }
         if (to.equals(tree.urls().root())) throw new HttpException(403, "the root cannot be replaced");
-        // What comes to a place beside the buckets becomes one.
+        // An entry placed directly in the buckets directory becomes a bucket.
         tree.requireAllowed(call, Use.MAKE_DIRECTORY, to);
         Optional<Entry> target = tree.files().find(to);
         tree.requireParent(to);
@@ -131,7 +141,10 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         return target.isPresent();
     }
 
-    /** Moves an entry to its place. A file replaces a file in one step; everything else is moved aside meanwhile. */
+    /**
+     * Moves an entry to its destination. A file replaces a file atomically; any other existing entry is moved aside
+     * first.
+     */
     private void place(EntryPath from, Entry source, EntryPath to, boolean isReplaced) throws IOException {
         boolean isFile = !EntryMode.isDirectory(source) && tree.files().find(to).filter(EntryMode::isDirectory).isEmpty();
         if (!isReplaced || isFile) {
@@ -149,7 +162,7 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         delete(old);
     }
 
-    /** A name that nobody uses, in the same directory. */
+    /** Returns an unused name in the same directory. */
     private EntryPath beside(EntryPath path) {
         byte[] suffix = new byte[SUFFIX_BYTES];
         random.nextBytes(suffix);

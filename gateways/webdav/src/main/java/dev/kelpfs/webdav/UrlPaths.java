@@ -7,21 +7,29 @@ import dev.kelpfs.http.PercentCoding;
 import dev.kelpfs.http.Request;
 import java.util.Optional;
 
-/** Translates between paths of URLs and of entries. Pure. @param root entry that clients see as {@code /} */
+/**
+ * Maps between URL paths and entry paths. Has no side effects.
+ *
+ * @param root the entry that clients see as {@code /}
+ */
 record UrlPaths(EntryPath root) {
     private static final int BAD_GATEWAY = 502;
 
-    /** The entry that a request is about. @throws HttpException 400 if it names none */
+    /**
+     * Returns the entry path that a request targets.
+     *
+     * @throws HttpException 400 if the path is invalid
+     */
     EntryPath of(Request request) {
-        // No client sends a fragment by intention, and cutting it off would change another file.
+        // No client sends a fragment on purpose, and stripping it would modify the wrong file.
         if (request.rawPath().indexOf('#') >= 0) throw new HttpException(400, "the path contains a fragment; encode # as %23");
         return entry(request.path());
     }
 
     /**
-     * The entry that the header {@code Destination} names.
+     * Returns the entry path in the {@code Destination} header.
      *
-     * @throws HttpException 400 if there is none, 502 if it is at another server
+     * @throws HttpException 400 if it is missing or invalid, 502 if it is on another server
      */
     EntryPath destination(Request request) {
         String url = request.header("destination").orElseThrow(
@@ -29,7 +37,7 @@ record UrlPaths(EntryPath root) {
         return entry(decoded(localPath(request, url)));
     }
 
-    /** The entry of a URL in a header; empty if it is at another server, or none. */
+    /** Returns the entry path for a URL in a header, or empty if the URL is invalid or on another server. */
     Optional<EntryPath> find(Request request, String url) {
         try {
             return Optional.of(entry(decoded(localPath(request, url))));
@@ -38,7 +46,11 @@ record UrlPaths(EntryPath root) {
         }
     }
 
-    /** @throws HttpException 502 if the URL has another host than the request */
+    /**
+     * Returns the path part of a URL.
+     *
+     * @throws HttpException 502 if the URL's host differs from the request's
+     */
     private static String localPath(Request request, String url) {
         int authority = url.indexOf("://");
         if (authority < 0) return url;
@@ -65,7 +77,7 @@ record UrlPaths(EntryPath root) {
         }
     }
 
-    /** The encoded path of a URL; that of a directory ends with a slash. */
+    /** Returns the encoded URL path, with a trailing slash for a directory. */
     String url(EntryPath path, boolean isDirectory) {
         String inside = root.isRoot() ? path.toString() : path.toString().substring(root.toString().length());
         String encoded = PercentCoding.encodePath(inside);

@@ -9,28 +9,28 @@ import dev.kelpfs.serving.TrustedProxies;
 import java.util.Optional;
 
 /**
- * The settings of a WebDAV server.
+ * WebDAV server settings.
  *
- * @param identities those of files and of the environment; others are in the filer
- * @param root directory that clients see as {@code /}; created if it is missing
- * @param https certificate; empty for plain HTTP. The settings belong to the role {@code webdav}
- * @param acceptsPlainLogins whether passwords from other machines are accepted without TLS
- * @param storage where the data of new files goes
- * @param proxies that are believed what they say about clients
+ * @param identities identities from files and the environment; others are stored in the filer
+ * @param root directory that clients see as {@code /}; created if missing
+ * @param https TLS certificate settings for the {@code webdav} role; empty for plain HTTP
+ * @param acceptsPlainLogins whether passwords from remote clients are accepted without TLS
+ * @param storage data placement for new files
+ * @param proxies proxies that are trusted to report client information
  */
 public record WebDavConfig(
         ServerSettings server, Identities identities, EntryPath root, Optional<TlsSettings> https, boolean acceptsPlainLogins,
         Storage storage, TrustedProxies proxies) {
     /**
-     * Where the data of new files goes. The rules of the path decide about what is left open.
+     * Data placement for new files. Path rules supply any unset values.
      *
-     * @param chunkBytes size of the largest chunk; 0 leaves it open
+     * @param chunkBytes maximum chunk size; 0 leaves it unset
      */
     public record Storage(WriteTerms.Place place, int chunkBytes) {
         public static final Storage BY_RULES = new Storage(WriteTerms.Place.ANY, 0);
     }
 
-    /** The whole tree over plain HTTP. */
+    /** Creates settings that serve the whole tree over plain HTTP. */
     public WebDavConfig(ServerSettings server, Identities identities) {
         this(server, identities, EntryPath.ROOT, Optional.empty(), false, Storage.BY_RULES, TrustedProxies.of(""));
     }

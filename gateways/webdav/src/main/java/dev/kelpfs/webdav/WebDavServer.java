@@ -51,13 +51,13 @@ public final class WebDavServer {
     /**
      * Starts a server for filers in other processes.
      *
-     * @param filers with the same files; the first that answers is used
-     * @throws IOException if no filer answers, or a port cannot be bound
+     * @param filers filers that share a namespace; the first to respond is used
+     * @throws IOException if no filer responds, or a port cannot be bound
      */
     public static Server start(WebDavConfig config, List<ServerAddress> filers, ServerEnvironment environment) throws IOException {
         ClusterKey calls = new ClusterKey(config.server().security().clusterKey(), environment.clock());
         ClientTls tls = new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), calls);
-        // The keys are known when the server is made, which needs the files.
+        // The keys are not known until the server is built, which in turn needs the file tree.
         AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
         RemoteFileTree remote = RemoteFileTree.connect(
                 FilerClientOptions.of(filers).withTls(tls).forServer(),

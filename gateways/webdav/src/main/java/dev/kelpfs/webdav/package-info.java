@@ -1,4 +1,4 @@
-/** The files of a cluster over WebDAV. Start at {@link dev.kelpfs.webdav.WebDavServer}. */
+/** Serves a cluster's files over WebDAV. Start at {@link dev.kelpfs.webdav.WebDavServer}. */
 @NullMarked
 package dev.kelpfs.webdav;
 

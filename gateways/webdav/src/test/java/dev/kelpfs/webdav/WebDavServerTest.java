@@ -44,7 +44,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs real clients against an in-process WebDAV server. Tests of programs that are not installed are skipped. */
+/** Runs real clients against an in-process WebDAV server. Tests are skipped if their client is not installed. */
 @ExtendWith(TestDirectories.class)
 class WebDavServerTest {
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -108,7 +108,7 @@ class WebDavServerTest {
         }
     }
 
-    /** The status of a request of curl. */
+    /** Runs curl and returns the HTTP status. */
     private static String status(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("curl", "-s", "-o", "/dev/null", "-w", "%{http_code}"));
         command.addAll(List.of(arguments));
@@ -155,7 +155,7 @@ class WebDavServerTest {
         }
     }
 
-    /** Before, it deleted the whole target. */
+    /** Regression test: a failed copy used to delete the whole destination. */
     @Test
     void aCopyThatFailsLeavesWhatOthersStoreInItsTarget() throws Exception {
         setReadOnly("/copied/z");

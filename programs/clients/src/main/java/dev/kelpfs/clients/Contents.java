@@ -5,7 +5,7 @@ import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.nio.KelpFileSystemProvider;
 import java.util.List;
 
-/** What programs use. The build leaves out what none of these needs. */
+/** Entry points that applications use. The build strips everything that is not reachable from them. */
 final class Contents {
     static final List<Class<?>> CLIENTS = List.of(KelpClient.class, FilerClient.class, KelpFileSystemProvider.class);
 

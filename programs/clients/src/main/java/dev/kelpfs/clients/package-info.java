@@ -1,4 +1,4 @@
-/** Says what {@code kelp-clients} contains; programs use the packages of the clients themselves. */
+/** Defines the contents of {@code kelp-clients}. Applications use the client packages directly. */
 @NullMarked
 package dev.kelpfs.clients;
 

@@ -17,18 +17,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * Starts and stops clusters for a program that does not see the classes of Kelp: requests are lists of words, replies are named texts.
- * Safe for all threads.
+ * Starts and stops clusters for an application that cannot see Kelp's classes. Requests are lists of strings, and
+ * replies are string maps. Thread-safe.
  *
  * <pre>
- * start DIRECTORY BUCKET…    a new cluster on an empty directory; cluster (its number), endpoint, accessKey, secretKey, filer, files,
- *                            master
- * stop CLUSTER               ends it; its files stay
- * volumes CLUSTER STATE      the volume server is "away" or "back", or its disk "full" or "free"
- * master CLUSTER STATE       the master is "away" or "back"
+ * start DIRECTORY BUCKET…    starts a cluster in an empty directory; returns cluster (its id), endpoint,
+ *                            accessKey, secretKey, filer, files, master
+ * stop CLUSTER               stops the cluster and keeps its files
+ * volumes CLUSTER STATE      sets the volume server "away" or "back", or its disk "full" or "free"
+ * master CLUSTER STATE       sets the master "away" or "back"
  * </pre>
- *
- * A request that fails throws an {@link UncheckedIOException} or {@link IllegalArgumentException}, whose message is for the user.
+ * A failed request throws an {@link UncheckedIOException} or {@link IllegalArgumentException} with a user-facing
+ * message.
  */
 public final class ClusterControl implements Function<List<String>, Map<String, String>> {
     private static final int ID_BYTES = 10;
@@ -38,7 +38,7 @@ public final class ClusterControl implements Function<List<String>, Map<String, 
     private final ConcurrentMap<String, LocalCluster> clusters = new ConcurrentHashMap<>();
     private final AtomicInteger lastNumber = new AtomicInteger();
 
-    /** Starts what all clusters share. */
+    /** Starts the runtimes that all clusters share. */
     public ClusterControl() {
         NettySettings.apply();
         EarlyClasses.load();

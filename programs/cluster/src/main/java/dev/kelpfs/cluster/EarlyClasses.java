@@ -6,13 +6,15 @@ import dev.kelpfs.wire.remote.RemoteProto;
 import dev.kelpfs.wire.volume.VolumeServerGrpc;
 
 /**
- * Initializes, in a thread of its own, classes that the later servers of a cluster need, while the first one starts. Each call below loads
- * some hundred of them; without it the first cluster of a JVM takes a quarter longer on two cores.
+ * Preloads, on a background thread, the classes that later servers need while the first server is starting. Each call
+ * below loads several hundred classes; without this, the first cluster in a JVM takes 25% longer to start on two cores.
  */
 final class EarlyClasses {
     private EarlyClasses() {}
 
-    /** Returns at once. What fails here, fails again where it is needed, and is reported there. */
+    /**
+     * Starts preloading and returns immediately. Any failure recurs, and is reported, where the class is actually used.
+     */
     static void load() {
         Thread.ofPlatform().name("kelp-early-classes").daemon().start(() -> {
             VolumeServerGrpc.getServiceDescriptor();

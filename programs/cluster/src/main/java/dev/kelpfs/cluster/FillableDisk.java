@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** A disk on which no file can grow while it is declared full. As thread-safe as the disk below it. */
+/** A disk on which no file can grow while it is marked full. Thread-safe if the underlying disk is. */
 final class FillableDisk extends ForwardingDisk {
     private volatile boolean full;
 

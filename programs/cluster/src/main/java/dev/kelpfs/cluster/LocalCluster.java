@@ -20,11 +20,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * A master, a volume server, a filer and an S3 gateway in this process, on free ports of the loopback address. Safe for all threads.
- */
+/** An in-process master, volume server, filer and S3 gateway on free loopback ports. Thread-safe. */
 final class LocalCluster implements AutoCloseable {
-    /** Each bucket has volumes of its own, and a test has many buckets and few files. */
+    /**
+     * Grows one volume at a time, because each bucket has dedicated volumes and tests use many buckets with few files.
+     */
     private static final GrowthSettings ONE_VOLUME = new GrowthSettings(1, 1, 1, 1, 0.9, false, false);
     private static final int MAX_VOLUMES = 10_000;
     private static final int RETURN_TRIES = 600;
@@ -35,9 +35,11 @@ final class LocalCluster implements AutoCloseable {
     private final Cluster cluster;
 
     /**
-     * @param directory existing and empty
-     * @param buckets created if they are missing
-     * @throws IOException if a server cannot start; nothing is left running then
+     * Starts a cluster.
+     *
+     * @param directory an existing, empty directory
+     * @param buckets buckets to create if missing
+     * @throws IOException if a server fails to start; nothing is left running
      */
     LocalCluster(ClusterRuntime runtime, Path directory, List<String> buckets, AccessKey key) throws IOException {
         this.disk = new FillableDisk(runtime.disk());
@@ -51,12 +53,15 @@ final class LocalCluster implements AutoCloseable {
                 .start();
     }
 
-    /** Ends the master; {@link #returnMaster} brings its successor. */
+    /** Stops the master; {@link #restartMaster} starts its successor. */
     void stopMaster() {
         cluster.master().stop();
     }
 
-    /** Starts a successor of the master that is away, with all that was agreed on, and returns when new files can be stored again. */
+    /**
+     * Starts a successor to the stopped master with all committed state, and blocks until the cluster is writable
+     * again.
+     */
     void returnMaster() throws IOException {
         cluster.master().start();
         awaitWritable();
@@ -67,7 +72,7 @@ final class LocalCluster implements AutoCloseable {
         cluster.volumeServer().stop();
     }
 
-    /** Brings the volume server back, and returns when new files can be stored again. */
+    /** Restarts the volume server and blocks until the cluster is writable again. */
     void returnVolumes() throws IOException {
         cluster.volumeServer().start();
         awaitWritable();
@@ -83,7 +88,10 @@ final class LocalCluster implements AutoCloseable {
         throw new IOException("the volume server did not re-register with the master: status " + (last == null ? 0 : last.getResponseCode()));
     }
 
-    /** Whether the volume server's disk takes no more data. When it does again, the server starts anew: it looks only now and then. */
+    /**
+     * Marks the volume server's disk as full or not. Clearing the flag restarts the server, because it checks free
+     * space only periodically.
+     */
     void setFull(boolean isFull) throws IOException {
         disk.setFull(isFull);
         if (isFull) return;
@@ -103,7 +111,7 @@ final class LocalCluster implements AutoCloseable {
         return cluster.filer().address();
     }
 
-    /** Of the S3 gateway. */
+    /** Returns the address of the S3 gateway. */
     ServerAddress gateway() {
         return cluster.members().getLast().address();
     }

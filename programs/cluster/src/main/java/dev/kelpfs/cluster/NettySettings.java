@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Netty without native code, of which the JVM of another program would warn, and without flight records, which take a tenth of the start.
- * It reads its settings from system properties, once, when its first classes are initialized. They are set for that moment only: the
- * program around may have a Netty of its own.
+ * Configures Netty without native code, which would trigger warnings in the host JVM, and without JFR events, which
+ * account for a tenth of startup time. Netty reads these system properties once, during class initialization. They are
+ * set only for that moment, because the host application may use its own Netty.
  */
 final class NettySettings {
     private static final Map<String, String> SETTINGS = Map.of("io.netty.transport.noNative", "true", "io.netty.jfr.enabled", "false");

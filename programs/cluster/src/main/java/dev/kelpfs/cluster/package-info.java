@@ -1,6 +1,6 @@
 /**
- * Small clusters inside the JVM of another program, for its tests. Start at {@link dev.kelpfs.cluster.ClusterControl}, which is all that
- * such a program can reach.
+ * Small clusters that run inside an application's JVM, for its tests. Start at
+ * {@link dev.kelpfs.cluster.ClusterControl}, the only class that the application can reach.
  */
 @NullMarked
 package dev.kelpfs.cluster;

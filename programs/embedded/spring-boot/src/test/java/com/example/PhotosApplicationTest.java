@@ -12,7 +12,7 @@ import org.springframework.context.annotation.Bean;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** An application that stores photos by the client that Spring makes, and its test. */
+/** Tests an application that stores photos using the S3 client that Spring creates. */
 @SpringBootTest
 class PhotosApplicationTest {
     @Autowired S3Client s3;

@@ -20,8 +20,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers in a process of their own, for a JVM that is too old for them. Requests and replies are lines of words, encoded as in URLs.
- * The process ends when its input does, so also when this JVM is killed. Safe for all threads.
+ * Runs the servers in a child process, for JVMs that are too old to host them. Requests and replies are lines of
+ * URL-encoded words. The process exits when its standard input closes, including when this JVM is killed. Thread-safe.
  */
 final class ChildProcess implements Function<List<String>, Map<String, String>> {
     private static final String FAILED = "failed";
@@ -47,10 +47,10 @@ final class ChildProcess implements Function<List<String>, Map<String, String>> 
         }
     }
 
-    /** The process itself. */
+    /** Entry point of the child process. */
     public static void main(String[] arguments) throws IOException {
         PrintStream replies = new PrintStream(System.out, false, StandardCharsets.UTF_8);
-        // What libraries print must not get between the replies.
+        // Keep library output from interleaving with the replies.
         System.setOut(System.err);
         Function<List<String>, Map<String, String>> servers = ServerClasses.load();
         BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

@@ -10,25 +10,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Kelp of its own for a test or program: an S3 endpoint, a filer, a master and a volume server on free ports of this machine. Names
- * are in memory, and the data of files in a temporary directory that goes with it.
+ * A private Kelp instance for a test or application: an S3 endpoint, a filer, a master and a volume server on free
+ * local ports. Metadata is kept in memory, and file data in a temporary directory that is deleted on close.
  *
  * <pre>{@code
  * try (EmbeddedKelp kelp = EmbeddedKelp.start("photos")) {
- *     // any client of S3, with kelp.endpoint(), kelp.accessKey() and kelp.secretKey()
+ *     // use any S3 client with kelp.endpoint(), kelp.accessKey() and kelp.secretKey()
  * }
  * }</pre>
  *
- * <p>The first one of a JVM takes two seconds, the next ones a quarter of a second. On Java 25 and newer the servers run in this JVM, with
- * libraries that the program does not see. On Java 17 to 24 they run in a process of their own, for which a JDK 25 must be installed.
- * Safe for all threads.
+ * <p>The first instance in a JVM starts in two seconds, later ones in a quarter of a second. On Java 25 and later the
+ * servers run in this JVM, with their libraries isolated from the application. On Java 17 to 24 they run in a child
+ * process, which requires an installed JDK 25. Thread-safe.
  */
 public final class EmbeddedKelp implements AutoCloseable {
     private final TemporaryDirectory directory;
     private final Map<String, String> addresses;
     private final Faults faults = new Faults(this);
     private final Thread atExit = new Thread(this::end, "kelp-exit");
-    /** Guarded by this. */
     @GuardedBy("this")
     private boolean closed;
 
@@ -38,11 +37,11 @@ public final class EmbeddedKelp implements AutoCloseable {
     }
 
     /**
-     * Starts one, and returns when it serves.
+     * Starts an instance and blocks until it is ready.
      *
-     * @param buckets names of buckets to begin with
-     * @throws IllegalStateException if it cannot start, or there is no Java 25; the message says what to do
-     * @throws UncheckedIOException if its files or ports cannot be had
+     * @param buckets names of the initial buckets
+     * @throws IllegalStateException if startup fails or Java 25 is not found; the message explains what to do
+     * @throws UncheckedIOException if its files or ports are unavailable
      */
     public static EmbeddedKelp start(String... buckets) {
         TemporaryDirectory directory = TemporaryDirectory.make();
@@ -58,52 +57,55 @@ public final class EmbeddedKelp implements AutoCloseable {
         }
     }
 
-    /** Where clients of S3 find it. They address buckets by path: {@code forcePathStyle(true)}. */
+    /** Returns the S3 endpoint. Clients must use path-style addressing: {@code forcePathStyle(true)}. */
     public URI endpoint() {
         return URI.create(named("endpoint"));
     }
 
-    /** The id of a key that may do everything. */
+    /** Returns the id of an access key with full permissions. */
     public String accessKey() {
         return named("accessKey");
     }
 
-    /** The secret of that key. */
+    /** Returns the secret of that access key. */
     public String secretKey() {
         return named("secretKey");
     }
 
-    /** The region that clients of S3 want to be told. */
+    /** Returns the region to configure in S3 clients. */
     public String region() {
         return "us-east-1";
     }
 
-    /** The filer: files with names over HTTP, those of buckets below {@code /buckets/}. */
+    /** Returns the filer's HTTP endpoint. Buckets are under {@code /buckets/}. */
     public URI filer() {
         return URI.create(named("filer"));
     }
 
-    /** The files of the filer for {@code Path.of}, if the program has {@code kelp-nio}; those of buckets are below {@code /buckets/}. */
+    /**
+     * Returns the filer's file system URI for {@code Path.of}; requires {@code kelp-nio}. Buckets are under
+     * {@code /buckets/}.
+     */
     public URI files() {
         return URI.create(named("files"));
     }
 
-    /** The master as clients of Kelp take it, with both of its ports: {@code host:port.grpcPort}. */
+    /** Returns the master address in the form that Kelp clients expect: {@code host:port.grpcPort}. */
     public String master() {
         return named("master");
     }
 
-    /** Where the servers keep the data of files until {@link #close}. */
+    /** Returns the directory in which the servers store file data until {@link #close}. */
     public Path directory() {
         return directory.data();
     }
 
-    /** Faults of servers and network, for tests of what a program does about them. */
+    /** Returns the fault injector, for testing how an application handles server and network failures. */
     public Faults faults() {
         return faults;
     }
 
-    /** Server and state are as {@code dev.kelpfs.cluster.ClusterControl} takes them. */
+    /** Changes a server's state. See {@code dev.kelpfs.cluster.ClusterControl} for the valid arguments. */
     void change(String server, String state) {
         Servers.ask(List.of(server, named("cluster"), state));
     }
@@ -114,14 +116,14 @@ public final class EmbeddedKelp implements AutoCloseable {
         return value;
     }
 
-    /** Ends the servers, and deletes all data. Later calls do nothing. */
+    /** Stops the servers and deletes all data. Idempotent. */
     @Override
     public void close() {
         if (!end()) return;
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException exiting) {
-            // The hook finds nothing left to do.
+            // The JVM is exiting; the hook will be a no-op.
         }
     }
 

@@ -8,23 +8,23 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Faults on demand, so that a program can test what it does about them. Each lasts until it is closed:
+ * Injects faults, so that an application can test how it handles them. Each fault lasts until it is closed:
  *
  * <pre>{@code
- * try (var away = kelp.faults().volumeServerAway()) {
+ * try (var fault = kelp.faults().volumeServerDown()) {
  *     assertThrows(S3Exception.class, () -> s3.getObject(...));
  * }
  * }</pre>
  *
- * <p>Those of the servers are real: the servers answer as those of a cluster would. Those of the network are seen by clients of
- * {@link #endpoint} only. Safe for all threads.
+ * <p>Server faults are real: the servers respond as they would in a production cluster. Network faults affect only
+ * clients of {@link #endpoint}. Thread-safe.
  */
 public final class Faults {
     private static final String VOLUMES = "volumes";
     private static final String MASTER = "master";
 
     private final EmbeddedKelp kelp;
-    /** Null until a client needs it; guarded by this. */
+    /** Created lazily. */
     @GuardedBy("this")
     private @Nullable FaultyNetwork network;
 
@@ -39,52 +39,60 @@ public final class Faults {
         void close();
     }
 
-    /** The volume server ends, with all data of files; it comes back with all of it. */
+    /**
+     * Stops the volume server, which holds all file data. It restarts with its data intact when the fault is closed.
+     */
     public Fault volumeServerAway() {
         kelp.change(VOLUMES, "away");
         return () -> kelp.change(VOLUMES, "back");
     }
 
-    /** The disk of the volume server takes no more data. */
+    /** Makes the volume server's disk full. */
     public Fault diskFull() {
         kelp.change(VOLUMES, "full");
         return () -> kelp.change(VOLUMES, "free");
     }
 
-    /** No master leads the cluster. Files can be read; whether new ones can be stored depends on what the servers still know. */
+    /**
+     * Leaves the cluster without a leader. Reads still work; whether writes succeed depends on what the servers have
+     * cached.
+     */
     public Fault masterAway() {
         kelp.change(MASTER, "away");
         return () -> kelp.change(MASTER, "back");
     }
 
     /**
-     * The leader changes: the master ends, with all of its connections, and a successor that knows what was agreed on takes its place.
-     * Returns when new files can be stored again.
+     * Simulates a leader failover: the master stops, dropping its connections, and a successor with the committed state
+     * takes over. Blocks until the cluster is writable again.
      */
     public void changeLeader() {
         masterAway().close();
     }
 
-    /** The S3 endpoint behind a network that fails on demand. Clients that are to see such faults are made with it. */
+    /** Returns the S3 endpoint behind a fault-injecting proxy. Clients must use it to see network faults. */
     public URI endpoint() {
         return URI.create("http://127.0.0.1:" + network().port());
     }
 
-    /** Each answer comes later by this time. */
+    /** Delays every response by the given duration. */
     public Fault slow(Duration delay) {
         FaultyNetwork changed = network();
         changed.delay(delay);
         return () -> changed.delay(Duration.ZERO);
     }
 
-    /** The endpoint cannot be reached: connections are closed as soon as they are made, and those that exist at once. */
+    /**
+     * Makes the endpoint unreachable: existing connections are closed immediately, and new ones as soon as they are
+     * accepted.
+     */
     public Fault unreachable() {
         FaultyNetwork changed = network();
         changed.cut(true);
         return () -> changed.cut(false);
     }
 
-    /** The next answer of more than so many bytes, its headers included, ends there. Later ones are whole. */
+    /** Truncates the next response that exceeds this many bytes, including headers. Later responses are unaffected. */
     public void breakNextResponseAfter(long bytes) {
         network().breakNextAfter(bytes);
     }

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Passes connections on to a server, and spoils them on demand. Each connection has two threads. Safe for all threads. */
+/** A TCP proxy that injects faults on demand. Uses two threads per connection. Thread-safe. */
 final class FaultyNetwork implements AutoCloseable {
     private static final int BUFFER_BYTES = 16 << 10;
     private static final int BACKLOG = 100;
@@ -22,7 +22,7 @@ final class FaultyNetwork implements AutoCloseable {
     private final InetSocketAddress server;
     private final ServerSocket listening;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
-    /** Bytes of one answer that still get through; the connection that passes them on takes the number away. */
+    /** Response bytes that may still pass before truncation; counted down by the connection that forwards them. */
     private final AtomicLong breakAfter = new AtomicLong(NEVER);
     private volatile long delayMillis;
     private volatile boolean cut;
@@ -69,7 +69,7 @@ final class FaultyNetwork implements AutoCloseable {
             try {
                 connect(listening.accept());
             } catch (IOException closedOrRefused) {
-                // The client has been hung up on, or this network ends.
+                // The client was disconnected, or the proxy is closing.
             }
         }
     }
@@ -108,7 +108,7 @@ final class FaultyNetwork implements AutoCloseable {
                 out.write(buffer, 0, read);
             }
         } catch (IOException hungUp) {
-            // The other side is told by closing.
+            // Closing the sockets notifies the other side.
         } catch (InterruptedException never) {
             Thread.currentThread().interrupt();
         } finally {
@@ -122,7 +122,7 @@ final class FaultyNetwork implements AutoCloseable {
             try {
                 socket.close();
             } catch (IOException gone) {
-                // As wanted.
+                // Already closed.
             }
         }
     }
@@ -136,7 +136,7 @@ final class FaultyNetwork implements AutoCloseable {
         try {
             listening.close();
         } catch (IOException gone) {
-            // As wanted.
+            // Already closed.
         }
         closeAll();
     }

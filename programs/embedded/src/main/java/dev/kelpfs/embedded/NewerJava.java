@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * Finds a Java on this machine that runs the servers: first where {@code kelp.java.home}, {@code KELP_JAVA_HOME} or {@code JAVA_HOME}
- * point, then where systems, IDEs, SDKMAN and the runners of GitHub keep theirs. It reads their {@code release} files, and starts none.
+ * Finds a local JDK that can run the servers. Checks {@code kelp.java.home}, {@code KELP_JAVA_HOME} and
+ * {@code JAVA_HOME} first, then the standard locations used by operating systems, IDEs, SDKMAN and GitHub runners. Only
+ * reads their {@code release} files and never launches them.
  */
 final class NewerJava {
     private static final String PROPERTY = "kelp.java.home";
@@ -20,7 +21,11 @@ final class NewerJava {
 
     private NewerJava() {}
 
-    /** The {@code java} program. @throws IllegalStateException if there is none; the message says what to do */
+    /**
+     * Returns the {@code java} executable.
+     *
+     * @throws IllegalStateException if none is found; the message explains what to do
+     */
     static Path find() {
         for (Path home : homes()) {
             Path java = home.resolve("bin/java");
@@ -56,12 +61,12 @@ final class NewerJava {
                 homes.add(child.resolve("Contents/Home"));
             }
         } catch (IOException unreadable) {
-            // Another place may have one.
+            // Try the other locations.
         }
         return homes;
     }
 
-    /** 0 if there is no Java, or none that says what it is. */
+    /** Returns the feature version, or 0 if the directory is not a JDK or its version is unknown. */
     private static int version(Path home) {
         Path release = home.resolve("release");
         if (!Files.isRegularFile(release)) return 0;

@@ -16,8 +16,9 @@ import java.util.jar.JarFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the servers and their libraries from the jar of this class, where they lie under names that no other class loader finds. They see
- * the JDK and each other, but nothing of the program around them, which so may use any version of the same libraries.
+ * Loads the servers and their libraries from this class's jar, where they are stored under names that no other class
+ * loader resolves. They see only the JDK and each other, so the host application can use any version of the same
+ * libraries.
  */
 final class ServerClasses extends ClassLoader {
     private static final String PREFIX = "kelp-program/";
@@ -36,13 +37,13 @@ final class ServerClasses extends ClassLoader {
         this.root = root;
     }
 
-    /** The object that starts and stops servers in this JVM. */
+    /** Loads the controller that starts and stops servers in this JVM. */
     @SuppressWarnings("unchecked")
     static Function<List<String>, Map<String, String>> load() {
         ServerClasses classes = open();
         Thread current = Thread.currentThread();
         ClassLoader before = current.getContextClassLoader();
-        // Libraries look for their services and settings there.
+        // Libraries look up services and configuration through the context class loader.
         current.setContextClassLoader(classes);
         try {
             Object control = classes.loadClass(CONTROL).getConstructor().newInstance();

@@ -7,21 +7,25 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers of this JVM, which are asked in words: {@code dev.kelpfs.cluster.ClusterControl} says which. They are loaded at the first
- * use, and stay until the JVM ends. Safe for all threads.
+ * Sends text commands to this JVM's servers; see {@code dev.kelpfs.cluster.ClusterControl} for the commands. The
+ * servers are loaded on first use and remain until the JVM exits. Thread-safe.
  */
 final class Servers {
-    /** The first Java that runs them. */
+    /** Minimum Java version that can run the servers. */
     static final int JAVA = 25;
 
     private static final Object LOCK = new Object();
-    /** Null until the first use; guarded by LOCK. */
+    /** Null until first use. */
     @GuardedBy("LOCK")
     private static @Nullable Function<List<String>, Map<String, String>> control;
 
     private Servers() {}
 
-    /** @throws IllegalStateException if the servers cannot be loaded */
+    /**
+     * Sends a command and returns the reply.
+     *
+     * @throws IllegalStateException if the servers cannot be loaded
+     */
     static Map<String, String> ask(List<String> request) {
         Function<List<String>, Map<String, String>> asked;
         synchronized (LOCK) {

@@ -15,12 +15,14 @@ import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A directory that goes with its owner. If the JVM is killed, the next one on this machine deletes it: while it is used, a file in it is
- * locked. Safe for all threads.
+ * A directory that is deleted on close. A lock file marks it as in use, so if the JVM is killed, the next one on this
+ * machine can delete it. Thread-safe.
  */
 final class TemporaryDirectory implements AutoCloseable {
     private static final String NAME = "kelp-embedded-";
-    /** This JVM leaves its own alone: opening and closing the file would end the lock. */
+    /**
+     * Prefix of this JVM's directories, which cleanup skips: opening and closing the lock file would release the lock.
+     */
     private static final String OWN = NAME + ProcessHandle.current().pid() + "-";
     private static final String LOCKED = "in-use";
 
@@ -32,7 +34,11 @@ final class TemporaryDirectory implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** @throws UncheckedIOException if there is no place for it */
+    /**
+     * Creates and locks a new directory.
+     *
+     * @throws UncheckedIOException if it cannot be created
+     */
     static TemporaryDirectory make() {
         try {
             Path whole = Files.createTempDirectory(OWN);
@@ -46,12 +52,15 @@ final class TemporaryDirectory implements AutoCloseable {
         }
     }
 
-    /** What the owner may fill. */
+    /** Returns the subdirectory for the owner's data. */
     Path data() {
         return whole.resolve("data");
     }
 
-    /** Those of JVMs that were killed. Only what belongs to the same user, so that nobody can have other files deleted. */
+    /**
+     * Deletes directories left behind by killed JVMs. Considers only those owned by the same user, so that it cannot be
+     * tricked into deleting other files.
+     */
     private static void deleteAbandoned(Path own) throws IOException {
         try (DirectoryStream<Path> others = Files.newDirectoryStream(own.getParent(), NAME + "*")) {
             for (Path other : others) {
@@ -69,7 +78,7 @@ final class TemporaryDirectory implements AutoCloseable {
                 return lock.tryLock() != null;
             }
         } catch (IOException used) {
-            // Or it is just being made.
+            // In use, or still being created.
             return false;
         }
     }
@@ -101,7 +110,7 @@ final class TemporaryDirectory implements AutoCloseable {
                 }
             });
         } catch (NoSuchFileException gone) {
-            // As wanted.
+            // Already deleted.
         }
     }
 }

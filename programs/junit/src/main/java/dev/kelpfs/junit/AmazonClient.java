@@ -6,7 +6,7 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Makes clients of the AWS SDK. Apart, because a program may not have it. */
+/** Creates AWS SDK clients. A separate class because the SDK is an optional dependency. */
 final class AmazonClient {
     private AmazonClient() {}
 

@@ -5,7 +5,7 @@ import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.embedded.EmbeddedKelp;
 
-/** Makes clients for files by id. Apart, because a program may not have them. */
+/** Creates clients that access files by id. A separate class because they are an optional dependency. */
 final class FileIdClient {
     private FileIdClient() {}
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real S3 endpoint and filer for the tests of a class:
+ * A JUnit extension that provides a real S3 endpoint and filer to a test class:
  *
  * <pre>{@code
  * @RegisterExtension static final KelpServer kelp = KelpServer.withBuckets("photos");
@@ -31,12 +31,14 @@ import org.junit.jupiter.api.io.TempDir;
  * }
  * }</pre>
  *
- * <p>Each such field has servers and data of its own, so classes that run at the same time do not meet. In a static field they serve all
- * tests of the class, in another field each test anew. A parameter of type {@code S3Client} or {@code KelpClient} is a client of them, if
- * the program has the AWS SDK 2 or {@code kelp-client}; with {@code kelp-nio}, a {@code Path} is the first bucket. Safe for all threads.
+ * <p>Each field gets dedicated servers and data, so test classes that run concurrently are isolated. A static field
+ * shares the servers among all tests in the class; an instance field starts fresh ones for each test. Parameters of
+ * type {@code S3Client} or {@code KelpClient} are injected with a connected client if the AWS SDK 2 or
+ * {@code kelp-client} is on the class path. With {@code kelp-nio}, a {@code Path} parameter resolves to the first
+ * bucket. Thread-safe.
  */
 public final class KelpServer implements BeforeAllCallback, AfterAllCallback, BeforeEachCallback, AfterEachCallback, ParameterResolver {
-    /** By the names of their types, because a program has the libraries of those that it uses only. */
+    /** Client factories, keyed by class name because only some of the client libraries may be on the class path. */
     private static final Map<String, Function<EmbeddedKelp, AutoCloseable>> CLIENTS = Map.of(
             "software.amazon.awssdk.services.s3.S3Client", kelp -> AmazonClient.of(kelp),
             "dev.kelpfs.client.KelpClient", kelp -> FileIdClient.of(kelp));
@@ -45,13 +47,12 @@ public final class KelpServer implements BeforeAllCallback, AfterAllCallback, Be
 
     private final String[] buckets;
 
-    // Guarded by this.
-    /** Classes and tests that run with it: nested ones begin while the outer one has not ended. */
+    /** Number of active classes and tests. Nested ones start before the enclosing one ends. */
     @GuardedBy("this")
     private int users;
     @GuardedBy("this")
     private @Nullable EmbeddedKelp running;
-    /** Those that tests have asked for, by their types. */
+    /** Clients that have been injected, by class name. */
     @GuardedBy("this")
     private final Map<String, AutoCloseable> clients = new HashMap<>();
 
@@ -59,42 +60,46 @@ public final class KelpServer implements BeforeAllCallback, AfterAllCallback, Be
         this.buckets = buckets;
     }
 
-    /** Without buckets, also for {@code @ExtendWith(KelpServer.class)}. */
+    /** Creates an extension without buckets. Also used by {@code @ExtendWith(KelpServer.class)}. */
     public KelpServer() {
         this(new String[0]);
     }
 
-    /** With these buckets, which are empty when the first test begins. */
+    /** Creates an extension with these buckets, which are empty when the first test starts. */
     public static KelpServer withBuckets(String... names) {
         return new KelpServer(names.clone());
     }
 
-    /** Where clients of S3 find it. They address buckets by path: {@code forcePathStyle(true)}. */
+    /** Returns the S3 endpoint. Clients must use path-style addressing: {@code forcePathStyle(true)}. */
     public URI endpoint() {
         return kelp().endpoint();
     }
 
-    /** The id of a key that may do everything. */
+    /** Returns the id of an access key with full permissions. */
     public String accessKey() {
         return kelp().accessKey();
     }
 
-    /** The secret of that key. */
+    /** Returns the secret of that access key. */
     public String secretKey() {
         return kelp().secretKey();
     }
 
-    /** The region that clients of S3 want to be told. */
+    /** Returns the region to configure in S3 clients. */
     public String region() {
         return kelp().region();
     }
 
-    /** Faults of servers and network, for tests of what a program does about them. */
+    /** Returns the fault injector, for testing how an application handles server and network failures. */
     public Faults faults() {
         return kelp().faults();
     }
 
-    /** The servers themselves. @throws IllegalStateException before and after the tests */
+    /**
+     * Returns the running instance.
+     *
+     * @throws IllegalStateException if called before or after the tests
+     */
     public synchronized EmbeddedKelp kelp() {
         if (running != null) return running;
         throw new IllegalStateException("Kelp only runs during tests; is the field annotated with @RegisterExtension?");
@@ -150,7 +155,7 @@ public final class KelpServer implements BeforeAllCallback, AfterAllCallback, Be
         return clients.computeIfAbsent(type(parameter), type -> requireNonNull(CLIENTS.get(type)).apply(kelp()));
     }
 
-    /** The first bucket, or all files if there is none. */
+    /** Returns the first bucket, or the root directory if there are no buckets. */
     @GuardedBy("this")
     private Path directory() {
         Path directory = Path.of(URI.create(kelp().files() + (buckets.length == 0 ? "/" : "/buckets/" + buckets[0])));

@@ -1,4 +1,4 @@
-/** Kelp for tests with JUnit 5 and 6. Start at {@link dev.kelpfs.junit.KelpServer}. */
+/** JUnit 5 and 6 integration. Start at {@link dev.kelpfs.junit.KelpServer}. */
 @NullMarked
 package dev.kelpfs.junit;
 

@@ -29,7 +29,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.Bucket;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** A test as users write it. The faults are those that a program meets: each is seen by its client, and has an end. */
+/** Written the way a user would write a test. Each injected fault is visible to the client and is temporary. */
 class KelpServerTest {
     private static final String BUCKET = "photos";
     private static final int LARGE_BYTES = 3 << 20;
@@ -160,7 +160,7 @@ class KelpServerTest {
         return s3.getObjectAsBytes(request -> request.bucket(BUCKET).key(key)).asUtf8String();
     }
 
-    /** A client that does not try again, and so sees each fault. */
+    /** Creates a client without retries, so that it sees every fault. */
     private static S3Client impatient(URI endpoint) {
         return S3Client.builder().endpointOverride(endpoint).region(Region.of(KELP.region())).forcePathStyle(true)
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(KELP.accessKey(), KELP.secretKey())))

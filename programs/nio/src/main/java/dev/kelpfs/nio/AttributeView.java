@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and changes the attributes of one path. Safe for all threads. */
+/** Reads and updates the attributes of one path. Thread-safe. */
 final class AttributeView implements PosixFileAttributeView {
     private static final int PERMISSIONS = 0777;
 
@@ -21,7 +21,11 @@ final class AttributeView implements PosixFileAttributeView {
     private final KelpPath path;
     private final LinkOption[] options;
 
-    /** @param name basic, owner or posix */
+    /**
+     * Creates a view.
+     *
+     * @param name basic, owner or posix
+     */
     AttributeView(String name, KelpPath path, LinkOption... options) {
         this.name = name;
         this.path = path;
@@ -38,7 +42,7 @@ final class AttributeView implements PosixFileAttributeView {
         return path.getFileSystem().provider().attributes(path, options);
     }
 
-    /** The time of creation stays as it is, as on Unix. */
+    /** Sets the modification and access times. The creation time is ignored, as on Unix. */
     @Override
     public void setTimes(@Nullable FileTime modified, @Nullable FileTime accessed, @Nullable FileTime created) throws IOException {
         if (modified == null && accessed == null) return;

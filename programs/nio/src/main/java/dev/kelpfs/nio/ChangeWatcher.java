@@ -23,11 +23,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches directories by the filer's log of changes, so that none is missed while the connection stands; when it is lost, the key becomes
- * invalid. Each directory has a thread. Safe for all threads.
+ * Watches directories through the filer's change log, so no change is missed while the connection is up. If the
+ * connection is lost, the key becomes invalid. Uses one thread per directory. Thread-safe.
  */
 final class ChangeWatcher implements WatchService {
-    /** Events that a key keeps; later ones are replaced by OVERFLOW, as on other file systems. */
+    /** Maximum number of pending events per key. Further events are replaced by OVERFLOW, as on other file systems. */
     private static final int MAX_EVENTS = 512;
 
     private final FilerRequests files;
@@ -81,14 +81,17 @@ final class ChangeWatcher implements WatchService {
         keys.forEach(Key::cancel);
     }
 
-    /** @param <T> what the event is about: a name, or nothing */
+    /**
+     * A watch event.
+     *
+     * @param <T> the context type: a file name, or none
+     */
     private record Event<T>(WatchEvent.Kind<T> kind, @Nullable T context, int count) implements WatchEvent<T> {}
 
     private final class Key implements WatchKey {
         private final KelpPath directory;
         private final Set<WatchEvent.Kind<?>> wanted;
         private final ChangeStream changes;
-        // Guarded by this.
         @GuardedBy("this")
         private List<WatchEvent<?>> events = new ArrayList<>();
         @GuardedBy("this")
@@ -109,7 +112,7 @@ final class ChangeWatcher implements WatchService {
                     next.get().getEventsList().forEach(this::add);
                 }
             } catch (IOException lost) {
-                // Also after cancel.
+                // Also thrown after cancel.
             } finally {
                 end(true);
             }
@@ -169,7 +172,11 @@ final class ChangeWatcher implements WatchService {
             end(false);
         }
 
-        /** @param isNews whether the program has to hear that nothing more comes */
+        /**
+         * Invalidates the key.
+         *
+         * @param shouldSignal whether to notify the application that no more events will arrive
+         */
         private void end(boolean isNews) {
             synchronized (this) {
                 if (isValid && isNews) signal();

@@ -10,7 +10,7 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The space of the whole cluster. */
+/** Reports the capacity of the whole cluster. */
 final class ClusterStore extends FileStore {
     private static final Set<Class<?>> VIEWS =
             Set.of(BasicFileAttributeView.class, FileOwnerAttributeView.class, PosixFileAttributeView.class);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of a directory, in the order of their names, read page by page. For one thread. */
+/** Streams a directory's entries in name order, one page at a time. Not thread-safe. */
 @SuppressWarnings("IterableAndIterator") // A DirectoryStream is iterated only once, which iterator() enforces.
 final class EntryStream implements DirectoryStream<Path>, Iterator<Path> {
     private static final int PAGE = 1000;
@@ -25,7 +25,11 @@ final class EntryStream implements DirectoryStream<Path>, Iterator<Path> {
     private boolean isStarted;
     private boolean isEnded;
 
-    /** @param shown what the paths of the entries begin with */
+    /**
+     * Creates a stream.
+     *
+     * @param base the path against which entry names are resolved
+     */
     EntryStream(FilerRequests files, String directory, KelpPath shown, Filter<? super Path> filter) {
         this.files = files;
         this.directory = directory;

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks that this JVM holds at the filer, where they hold for mounts and other programs, too. They are renewed until they are given up,
- * and end 15 seconds after this JVM. Safe for all threads.
+ * File locks that this JVM holds on the filer, where they also apply to mounts and other clients. They are renewed
+ * until released, and expire 15 seconds after this JVM exits. Thread-safe.
  *
  * <p>Source: docs/protocol/filer.md, File locks.
  */
@@ -34,8 +34,7 @@ final class FilerLocks implements AutoCloseable {
 
     private final FilerClient client;
     private final long session = new SecureRandom().nextLong();
-    // Guarded by this.
-    /** By the paths of their files. */
+    /** Held locks by file path. */
     @GuardedBy("this")
     private final Map<String, List<PosixLockRange>> held = new HashMap<>();
     @GuardedBy("this")
@@ -48,12 +47,12 @@ final class FilerLocks implements AutoCloseable {
     }
 
     /**
-     * Takes a lock.
+     * Acquires a lock.
      *
-     * @param size bytes from there on, {@link Long#MAX_VALUE} for all
-     * @param waits whether to wait while others have it
-     * @return empty if others have it
-     * @throws OverlappingFileLockException if this JVM has it already, or is about to
+     * @param size length of the range, or {@link Long#MAX_VALUE} for the rest of the file
+     * @param waits whether to block while another client holds a conflicting lock
+     * @return empty if another client holds a conflicting lock
+     * @throws OverlappingFileLockException if this JVM already holds or is acquiring an overlapping lock
      */
     Optional<PosixLockRange> take(String path, long at, long size, boolean isShared, boolean waits)
             throws IOException, InterruptedException {
@@ -66,7 +65,8 @@ final class FilerLocks implements AutoCloseable {
                 PosixLockResponse answer = ask(PosixLockOp.TRY_LOCK, path, wanted);
                 isGranted = answer.getGranted();
                 if (isGranted) return Optional.of(wanted);
-                // Neither granted nor refused: the filer has just started, and waits for the locks of before.
+                // Neither granted nor in conflict: the filer has just restarted and is waiting for existing locks to be
+                // reclaimed.
                 if (answer.getHasConflict() && !waits) return Optional.empty();
                 Thread.sleep(PAUSE_MILLIS);
             }
@@ -117,7 +117,7 @@ final class FilerLocks implements AutoCloseable {
             try {
                 client.lock(PosixLockRequest.newBuilder().setOp(PosixLockOp.KEEP_ALIVE).setKey(path).addAllLocks(locks).build());
             } catch (IOException silent) {
-                // The next one comes before the filer gives the lock to others.
+                // The next renewal happens before the lock expires on the filer.
             }
         });
     }

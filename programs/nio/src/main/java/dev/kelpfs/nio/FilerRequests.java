@@ -39,11 +39,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests to the filer, with the exceptions of {@link java.nio.file}. Paths are absolute and normalized. Changes need a filer of Kelp.
- * Safe for all threads.
+ * Issues filer requests and maps failures to {@link java.nio.file} exceptions. Paths are absolute and normalized.
+ * Writes require a Kelp filer. Thread-safe.
  */
 final class FilerRequests {
-    /** Larger pieces are stored at the volume servers by this program, not by the filer. */
+    /** Larger writes go directly to the volume servers instead of through the filer. */
     private static final int MAX_PIECE_BYTES = 256 << 10;
 
     private final FilerClient client;
@@ -68,7 +68,7 @@ final class FilerRequests {
         return find(path).orElseThrow(() -> new NoSuchFileException(path));
     }
 
-    /** A page of a directory in the order of names. */
+    /** Returns one page of a directory listing, in name order. */
     List<Entry> list(String directory, String after, int most) throws IOException {
         return client.list(directory, after, "", most);
     }
@@ -77,17 +77,17 @@ final class FilerRequests {
         return client.statistics();
     }
 
-    /** The changes below a directory, from now on. */
+    /** Subscribes to future changes below a directory. */
     ChangeStream changes(String directory, String watcher) throws IOException {
         return client.follow(SubscribeMetadataRequest.newBuilder().setClientName(watcher)
                 .setPathPrefix(directory).setSinceNs(client.latestChangeNanos()).build());
     }
 
     /**
-     * Creates an entry in a directory that exists.
+     * Creates an entry in an existing directory.
      *
-     * @param mode with the bit of its kind
-     * @param link target of a symbolic link; empty for others
+     * @param mode file mode, including the file type bit
+     * @param link symbolic link target; empty for other entries
      * @throws FileAlreadyExistsException if the name is taken
      */
     Entry create(String path, int mode, String link) throws IOException {
@@ -103,9 +103,11 @@ final class FilerRequests {
     }
 
     /**
-     * Copies a file, also to another filer. Nobody sees a part of it, and a file that is replaced stays until all is there.
+     * Copies a file, possibly to another filer. The copy appears atomically, and a replaced file remains until the copy
+     * is complete.
      *
-     * @throws FileAlreadyExistsException if the name is taken and must not be replaced, whoever took it meanwhile
+     * @throws FileAlreadyExistsException if the target exists and must not be replaced, even if it was created
+     *     concurrently
      */
     void copy(String from, Entry source, FilerRequests target, String to, boolean replaces) throws IOException {
         target.existing(directory(to));
@@ -123,7 +125,7 @@ final class FilerRequests {
         }
     }
 
-    /** Moves a file or a directory with all that is in it, in one step. */
+    /** Atomically moves a file, or a directory with its contents. */
     void move(String from, String to, boolean replaces) throws IOException {
         EntryOutcome outcome = client.conditionally().rename(
                 ConditionalRename.newBuilder().setFrom(from).setTo(to).setReplaces(replaces).build());
@@ -131,7 +133,11 @@ final class FilerRequests {
         accepted(isSource ? from : to, outcome);
     }
 
-    /** Deletes a file or an empty directory. @return false if there was nothing */
+    /**
+     * Deletes a file or an empty directory.
+     *
+     * @return false if it did not exist
+     */
     boolean delete(String path) throws IOException {
         try {
             return client.delete(DeleteEntryRequest.newBuilder()
@@ -141,12 +147,16 @@ final class FilerRequests {
         }
     }
 
-    /** @return the entry as it is then */
+    /** Applies a modification and returns the updated entry. */
     Entry modify(EntryModification change) throws IOException {
         return accepted(change.getPath(), client.conditionally().modify(change)).getEntry();
     }
 
-    /** Writes into a file that exists. @param change has the path, and what else is to change with the data */
+    /**
+     * Writes to an existing file.
+     *
+     * @param change holds the path and any other changes to apply along with the data
+     */
     Entry write(EntryModification.Builder change, byte[] content, long offset, boolean synced) throws IOException {
         if (content.length <= MAX_PIECE_BYTES) {
             return modify(change.addPieces(ContentPiece.newBuilder().setContent(ByteString.copyFrom(content)).setOffset(offset)
@@ -166,14 +176,14 @@ final class FilerRequests {
         }
     }
 
-    /** Takes all data of a file to the disks, also what was written before. */
+    /** Flushes all of a file's data to disk, including earlier writes. */
     void sync(String path, Entry entry) throws IOException {
         Set<VolumeId> volumes = new HashSet<>();
         client.data().visitChunks(entry, chunk -> ChunkIds.of(chunk).ifPresent(id -> volumes.add(id.volume())));
         client.data().sync(path, volumes);
     }
 
-    /** A file whose content can be read, which may have to come from a mounted bucket first. */
+    /** Returns the entry with readable content, fetching it from a mounted bucket first if necessary. */
     Entry readable(String path, Entry file) throws IOException {
         if (EntryContent.isEncryptedByGateway(file)) {
             throw new FileSystemException(path, null, "is encrypted by the S3 gateway and can only be read through it");

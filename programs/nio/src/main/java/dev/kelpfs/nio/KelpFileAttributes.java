@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The attributes of an entry, as it was when they were read. */
+/** A snapshot of an entry's attributes. */
 record KelpFileAttributes(Entry entry) implements PosixFileAttributes {
-    /** In the order of the bits, the highest first. */
+    /** Ordered by mode bit, most significant first. */
     private static final PosixFilePermission[] PERMISSIONS = PosixFilePermission.values();
 
     private FuseAttributes attributes() {
@@ -51,7 +51,7 @@ record KelpFileAttributes(Entry entry) implements PosixFileAttributes {
         return time(attributes().getMtime(), attributes().getMtimeNs());
     }
 
-    /** That of the last change, unless something has set it. */
+    /** Returns the access time, or the modification time if it was never set. */
     @Override
     public FileTime lastAccessTime() {
         return attributes().getAtime() == 0 ? lastModifiedTime() : time(attributes().getAtime(), attributes().getAtimeNs());
@@ -91,7 +91,7 @@ record KelpFileAttributes(Entry entry) implements PosixFileAttributes {
         return EntryContent.size(entry);
     }
 
-    /** The number of the file, which it keeps when it is moved. */
+    /** Returns the inode number, which is preserved when the file is moved. */
     @Override
     public @Nullable Object fileKey() {
         return attributes().getInode() == 0 ? null : attributes().getInode();

@@ -26,9 +26,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open file. What is written is kept for up to 4 MiB, and is in the file after {@link #force}, a read, or {@link #close}; a failure
- * shows then. Others see each such step as a whole. Reads get more than is asked for, the more the longer they go on in order. Safe for
- * all threads, one at a time.
+ * An open file. Writes are buffered up to 4 MiB and flushed by {@link #force}, a read, or {@link #close}, which is also
+ * when failures surface. Other clients see each flush atomically. Read-ahead grows as long as reads stay sequential.
+ * Thread-safe; calls are serialized.
  */
 final class KelpFileChannel extends FileChannel {
     private static final int WRITE_BYTES = 4 << 20;
@@ -37,7 +37,7 @@ final class KelpFileChannel extends FileChannel {
     private static final int TRANSFER_BYTES = 1 << 20;
     private static final byte[] NOTHING = new byte[0];
 
-    /** What the options of opening allow. */
+    /** Access granted by the open options. */
     record Access(boolean reads, boolean writes, boolean appends, boolean isSynced, boolean deletesOnClose) {}
 
     private final FilerRequests files;
@@ -47,19 +47,18 @@ final class KelpFileChannel extends FileChannel {
 
     private final Set<KelpFileLock> locks = ConcurrentHashMap.newKeySet();
 
-    // Guarded by this.
     @GuardedBy("this")
     private Entry entry;
     @GuardedBy("this")
     private long position;
-    /** Not in the file yet: the first {@link #writtenBytes} of this, which belong at {@link #writtenAt}. */
+    /** Write buffer. Its first {@link #bufferedBytes} bytes are unflushed and belong at {@link #writeOffset}. */
     @GuardedBy("this")
     private byte[] written = NOTHING;
     @GuardedBy("this")
     private int writtenBytes;
     @GuardedBy("this")
     private long writtenAt;
-    /** What was read last, from {@link #readAt} on. */
+    /** Read-ahead buffer, starting at {@link #readOffset}. */
     @GuardedBy("this")
     private byte[] read = NOTHING;
     @GuardedBy("this")
@@ -120,7 +119,7 @@ final class KelpFileChannel extends FileChannel {
         readAt = at;
     }
 
-    /** Takes over what others have changed, unless another file is there now. */
+    /** Picks up changes by other clients, unless the path now refers to a different file. */
     @GuardedBy("this")
     private void refresh() throws IOException {
         Optional<Entry> now = files.find(path);
@@ -173,10 +172,11 @@ final class KelpFileChannel extends FileChannel {
     private void flush(boolean synced) throws IOException {
         if (writtenBytes == 0) return;
         EntryModification.Builder change = modification().setModifiedNs(now()).setDurable(synced);
-        // Others may have appended meanwhile; then this goes behind theirs.
+        // Other clients may have appended in the meantime; this data then goes after theirs.
         if (access.appends) change.setAppendedAt(writtenAt);
         byte[] content = Arrays.copyOf(written, writtenBytes);
-        // After a failure it is not tried again: the one who closes the file hears of it, and nobody takes old data for new.
+        // A failed flush is not retried: the caller that closes the file sees the error, and stale data is never
+        // mistaken for new.
         writtenBytes = 0;
         take(files.write(change, content, writtenAt, synced));
     }
@@ -275,7 +275,7 @@ final class KelpFileChannel extends FileChannel {
         return take(at, size, shared, false);
     }
 
-    /** Not synchronized: reads and writes go on while it waits. */
+    /** Acquires a lock. Not synchronized, so that reads and writes can proceed while it waits. */
     private @Nullable FileLock take(long at, long size, boolean shared, boolean waits) throws IOException {
         requireOpen();
         if (shared && !access.reads) throw new NonReadableChannelException();
@@ -293,7 +293,7 @@ final class KelpFileChannel extends FileChannel {
         }
     }
 
-    /** Called once for each lock. Who gets it next sees what was written. */
+    /** Called once per lock. Flushes first, so that the next holder sees all writes. */
     void released(KelpFileLock lock, PosixLockRange range) throws IOException {
         locks.remove(lock);
         synchronized (this) {

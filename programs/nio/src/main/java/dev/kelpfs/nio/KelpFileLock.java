@@ -6,11 +6,10 @@ import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileLock;
 
-/** A lock of a part of a file. It ends with its channel. Safe for all threads. */
+/** A byte-range lock, released when its channel closes. Thread-safe. */
 final class KelpFileLock extends FileLock {
     private final KelpFileChannel file;
     private final PosixLockRange range;
-    /** Guarded by this. */
     @GuardedBy("this")
     private boolean isReleased;
 
@@ -31,7 +30,7 @@ final class KelpFileLock extends FileLock {
         end();
     }
 
-    /** Gives it up, if that was not done before. */
+    /** Releases the lock if it is still held. */
     synchronized void end() throws IOException {
         if (isReleased) return;
         isReleased = true;

@@ -13,7 +13,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 
-/** All files of one filer. Safe for all threads. */
+/** The file system of one filer. Thread-safe. */
 final class KelpFileSystem extends FileSystem {
     private final KelpFileSystemProvider provider;
     private final String filer;
@@ -22,7 +22,11 @@ final class KelpFileSystem extends FileSystem {
     private final InstantSource clock;
     private volatile boolean open = true;
 
-    /** @param filer as in its URI: one address or several, with commas */
+    /**
+     * Creates a file system.
+     *
+     * @param filer the URI authority: one or more comma-separated addresses
+     */
     KelpFileSystem(KelpFileSystemProvider provider, String filer, FilerClient client, InstantSource clock) {
         this.clock = clock;
         this.provider = provider;
@@ -39,7 +43,11 @@ final class KelpFileSystem extends FileSystem {
         return filer;
     }
 
-    /** @throws ClosedFileSystemException after {@link #close} */
+    /**
+     * Returns the request interface.
+     *
+     * @throws ClosedFileSystemException after {@link #close}
+     */
     FilerRequests files() {
         if (open) return files;
         throw new ClosedFileSystemException();
@@ -50,7 +58,7 @@ final class KelpFileSystem extends FileSystem {
         return provider;
     }
 
-    /** Ends the connection. Paths of this file system cannot be used any more; a new one can be opened. */
+    /** Closes the connection. This file system's paths become unusable, but a new file system can be opened. */
     @Override
     public void close() {
         if (!open) return;
@@ -95,7 +103,7 @@ final class KelpFileSystem extends FileSystem {
         return KelpPath.of(this, more.length == 0 ? first : first + "/" + String.join("/", more));
     }
 
-    /** The patterns of this machine's own files, which have the same separator on Unix. */
+    /** Delegates to the default file system, which uses the same separator on Unix. */
     @Override
     public PathMatcher getPathMatcher(String syntaxAndPattern) {
         PathMatcher matcher = FileSystems.getDefault().getPathMatcher(syntaxAndPattern);

@@ -50,16 +50,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files of a filer for programs that use {@link java.nio.file.Files}:
+ * Exposes a filer's files through {@link java.nio.file.Files}:
  *
  * <pre>{@code
  * Path photos = Path.of(URI.create("kelp://localhost:8888/buckets/photos"));
  * Files.writeString(photos.resolve("note.txt"), "blue");
  * }</pre>
  *
- * <p>The address is that of a filer, as {@code host:port} or {@code host:port.grpcPort}, or of several, with commas. The first path
- * connects to it; the connection lives as long as the JVM, or until its file system is closed. A symbolic link is followed where it is
- * the last name of a path. Safe for all threads.
+ * <p>The authority is a filer address, {@code host:port} or {@code host:port.grpcPort}, or a comma-separated list of
+ * them. The first path opens the connection, which stays open until the JVM exits or the file system is closed.
+ * Symbolic links are followed only in the last path component. Thread-safe.
  */
 public final class KelpFileSystemProvider extends FileSystemProvider {
     static final String SCHEME = "kelp";
@@ -67,7 +67,7 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
     private static final int FILE_MODE = 0660;
     private static final int DIRECTORY_MODE = 0770;
 
-    /** By their addresses; guarded by this. */
+    /** Open file systems by address. */
     @GuardedBy("this")
     private final Map<String, KelpFileSystem> open = new HashMap<>();
 
@@ -76,7 +76,11 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         return SCHEME;
     }
 
-    /** @param environment must be empty */
+    /**
+     * Opens a file system.
+     *
+     * @param environment must be empty
+     */
     @Override
     public synchronized FileSystem newFileSystem(URI uri, Map<String, ?> environment) {
         if (!environment.isEmpty()) throw new IllegalArgumentException("no environment options are supported, got " + environment.keySet());
@@ -218,7 +222,7 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         if (there.isPresent() && !replaces) throw new FileAlreadyExistsException(target.toString());
         KelpFileAttributes attributes = new KelpFileAttributes(entry);
         boolean isFile = attributes.isRegularFile();
-        // A file takes the place of another one in one step; everything else needs an empty place.
+        // A file replaces a file atomically; in all other cases the target must be deleted first.
         if (there.isPresent() && !(isFile && new KelpFileAttributes(there.get()).isRegularFile())) deleteIfExists(to);
         if (isFile) {
             files.copy(from.remote(), entry, to.getFileSystem().files(), to.remote(), replaces);
@@ -231,7 +235,10 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         }
     }
 
-    /** At one filer in one step, also for a directory with all that is in it; to another filer a file or an empty directory. */
+    /**
+     * Moves an entry. Within one filer the move is atomic, even for a non-empty directory; across filers, only files
+     * and empty directories can be moved.
+     */
     @Override
     public void move(Path source, Path target, CopyOption... options) throws IOException {
         KelpPath from = KelpPath.of(source);
@@ -271,7 +278,10 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         return new ClusterStore(KelpPath.of(path).getFileSystem());
     }
 
-    /** Whether the path exists, and for EXECUTE, whether anybody may. The filer decides the rest when it is asked for a change. */
+    /**
+     * Checks that the path exists and, for EXECUTE, that any execute bit is set. The filer checks other permissions
+     * when a change is requested.
+     */
     @Override
     public void checkAccess(Path path, AccessMode... modes) throws IOException {
         KelpFileAttributes attributes = attributes(KelpPath.of(path));
@@ -309,7 +319,7 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         return new KelpFileAttributes(target.getFileSystem().files().existing(target.remote()));
     }
 
-    /** Where a path leads: itself, unless it names a symbolic link that is to be followed. */
+    /** Resolves a path, following symbolic links unless the options forbid it. */
     KelpPath target(KelpPath path, LinkOption... options) throws IOException {
         KelpPath at = path;
         if (Arrays.asList(options).contains(LinkOption.NOFOLLOW_LINKS)) return at;

@@ -18,11 +18,11 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A path of a filer, with slashes, as on Unix. Relative ones begin at the root. Immutable. */
+/** A slash-separated, Unix-style filer path. Relative paths resolve against the root. Immutable. */
 final class KelpPath implements Path {
     private final KelpFileSystem fileSystem;
     private final boolean isAbsolute;
-    /** Empty for the root; one empty name for the empty path. */
+    /** Empty for the root; a single empty name for the empty path. */
     private final List<String> names;
 
     private KelpPath(KelpFileSystem fileSystem, boolean isAbsolute, List<String> names) {
@@ -31,20 +31,28 @@ final class KelpPath implements Path {
         this.names = !isAbsolute && names.isEmpty() ? List.of("") : List.copyOf(names);
     }
 
-    /** @throws InvalidPathException if it holds a NUL, which no name can */
+    /**
+     * Parses a path.
+     *
+     * @throws InvalidPathException if it contains a NUL character
+     */
     static KelpPath of(KelpFileSystem fileSystem, String text) {
         if (text.indexOf('\0') >= 0) throw new InvalidPathException(text, "NUL character not allowed");
         List<String> names = Arrays.stream(text.split("/")).filter(name -> !name.isEmpty()).toList();
         return new KelpPath(fileSystem, text.startsWith("/"), names);
     }
 
-    /** @throws ProviderMismatchException for a path of another provider */
+    /**
+     * Casts a path.
+     *
+     * @throws ProviderMismatchException if it belongs to another provider
+     */
     static KelpPath of(Path path) {
         if (path instanceof KelpPath own) return own;
         throw new ProviderMismatchException(path + " is not a filer path");
     }
 
-    /** As the filer knows it: absolute, without {@code .} and {@code ..}. */
+    /** Returns the path as sent to the filer: absolute, without {@code .} or {@code ..}. */
     String remote() {
         return toAbsolutePath().normalize().toString();
     }
@@ -194,7 +202,7 @@ final class KelpPath implements Path {
         throw new ProviderMismatchException("the watch service belongs to another file system; use one from this path's file system");
     }
 
-    /** By names, so that a directory comes right before what is in it. */
+    /** Compares component by component, so that a directory sorts directly before its contents. */
     @Override
     public int compareTo(Path other) {
         KelpPath path = of(other);

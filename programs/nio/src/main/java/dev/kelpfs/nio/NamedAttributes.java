@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Attributes by names such as {@code size}, {@code posix:permissions} and {@code basic:*}. */
+/** Accesses attributes by name, such as {@code size}, {@code posix:permissions} or {@code basic:*}. */
 final class NamedAttributes {
     private static final Map<String, Function<KelpFileAttributes, Object>> BASIC = Map.of(
             "lastModifiedTime", KelpFileAttributes::lastModifiedTime,
@@ -27,7 +27,11 @@ final class NamedAttributes {
 
     private NamedAttributes() {}
 
-    /** @throws IllegalArgumentException if there is no such attribute */
+    /**
+     * Reads the named attributes.
+     *
+     * @throws IllegalArgumentException if an attribute is unknown
+     */
     static Map<String, Object> read(KelpFileAttributes attributes, String wanted) {
         Map<String, Function<KelpFileAttributes, Object>> known = new LinkedHashMap<>();
         String view = view(wanted);

@@ -6,7 +6,7 @@ import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 
-/** A user or group. Filers know them by their numbers. */
+/** A user or group, identified by its numeric id. */
 record Owner(int id) implements GroupPrincipal {
     @Override
     public String getName() {
@@ -18,13 +18,17 @@ record Owner(int id) implements GroupPrincipal {
         return getName();
     }
 
-    /** @throws IOException for one that is not of this kind */
+    /**
+     * Returns a principal's numeric id.
+     *
+     * @throws IOException if it is not an {@code Owner}
+     */
     static int id(UserPrincipal principal) throws IOException {
         if (principal instanceof Owner own) return own.id;
         throw new IOException("owner must be a numeric id from this file system's lookup service, got " + principal);
     }
 
-    /** Finds them by their numbers. */
+    /** Looks up principals by numeric id. */
     static final class Lookup extends UserPrincipalLookupService {
         @Override
         public UserPrincipal lookupPrincipalByName(String name) throws IOException {

@@ -1,6 +1,6 @@
 package dev.kelpfs.nio;
 
-/** What filers do not have; the message says what to do instead. */
+/** Signals an operation that filers do not support. The message suggests an alternative. */
 final class UnsupportedByFilersException extends UnsupportedOperationException {
     private static final long serialVersionUID = 1L;
 

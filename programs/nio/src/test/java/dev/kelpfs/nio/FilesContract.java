@@ -43,12 +43,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What programs expect of {@link Files}. The JDK's own files on Unix pass it, too, which proves the expectations. */
+/**
+ * The behavior that applications expect from {@link Files}. The JDK's default Unix file system passes these tests too,
+ * which validates the expectations.
+ */
 abstract class FilesContract {
     private static final int LARGE_BYTES = 9 << 20;
     private static final long SEED = 41;
 
-    /** An empty directory for one test. */
+    /** Returns an empty directory for one test. */
     abstract Path directory() throws IOException;
 
     @Test

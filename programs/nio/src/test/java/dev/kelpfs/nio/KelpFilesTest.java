@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files in a bucket of a real cluster. */
+/** Runs the contract against a bucket in a real cluster. */
 class KelpFilesTest extends FilesContract {
     private static final ClusterControl SERVERS = new ClusterControl();
     private static Map<String, String> cluster = Map.of();
@@ -46,7 +46,7 @@ class KelpFilesTest extends FilesContract {
         return Path.of(URI.create(cluster.get("files") + "/buckets/photos"));
     }
 
-    /** Lucene asks for all that a file system has: locks, synced files and directories, renames, reads in any order. */
+    /** Lucene exercises most file system features: locks, file and directory syncs, renames and random reads. */
     @Test
     void luceneKeepsItsIndexHere() throws IOException {
         Path index = directory();

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The JDK's own files: what the contract expects is what programs know. */
+/** Runs the contract against the JDK's default file system, to confirm that it describes standard behavior. */
 class LocalFilesTest extends FilesContract {
     @TempDir Path temporary;
 

@@ -1,9 +1,10 @@
 /**
- * Benchmarks of Kelp, compared with the limits of the machine.
+ * Kelp benchmarks, measured against the limits of the machine.
  *
- * <p>{@link dev.kelpfs.benchmarks.harness} starts real servers and prints one table ({@code ./bench}),
- * {@link dev.kelpfs.benchmarks.load} sends the requests, {@link dev.kelpfs.benchmarks.ceiling} is the upper limit for
- * comparison, {@link dev.kelpfs.benchmarks.jmh} has microbenchmarks. Nothing of this is part of a server.
+ * <p>{@link dev.kelpfs.benchmarks.harness} starts real servers and prints a results table ({@code ./bench}),
+ * {@link dev.kelpfs.benchmarks.load} generates the requests, {@link dev.kelpfs.benchmarks.ceiling} provides the
+ * upper-bound baseline, and {@link dev.kelpfs.benchmarks.jmh} contains microbenchmarks. None of this code ships in a
+ * server.
  */
 @NullMarked
 package dev.kelpfs.benchmarks;

@@ -12,11 +12,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Calls that would let time, chance or files in by a side door. Each ban carries its remedy. */
+/** Bans calls that bypass the abstractions for time, randomness and file access. Each ban names the alternative. */
 class BannedCallsTest {
     /**
-     * @param what the calls that are banned
-     * @param allowedIn package prefixes that are the door itself
+     * A banned set of calls.
+     *
+     * @param what matches the banned calls
+     * @param allowedIn class name prefixes that are exempt because they provide the abstraction
      * @param remedy what to do instead
      */
     private record Ban(Predicate<CodeUnitAccessTarget> what, Set<String> allowedIn, String remedy) {}
@@ -28,7 +30,7 @@ class BannedCallsTest {
                             || is(call, "java.time.LocalDateTime", "now")
                             || is(call, "java.time.Clock", "systemUTC")
                             || is(call, "java.time.InstantSource", "system"),
-                    // Programs embed the clients and servers without saying what clock they have.
+                    // Applications embed the clients and servers without supplying a clock.
                     Set.of("dev.kelpfs.cli", "dev.kelpfs.filer.cluster.ClusterRuntime", "dev.kelpfs.filerclient.FilerClientOptions",
                             "dev.kelpfs.core.token.ClusterKey"),
                     "inject a java.time.InstantSource; only cli wires the real clock"),
@@ -50,8 +52,9 @@ class BannedCallsTest {
                             || is(call, "java.io.FileInputStream", "<init>")
                             || is(call, "java.io.FileOutputStream", "<init>")
                             || is(call, "java.io.RandomAccessFile", "<init>"),
-                    // The client runs on Java 17, where that door is not; it reads the files that its user wants stored. The shell reads
-                    // and writes the files that its user names. The embedded one makes the directory for the data, in any JVM.
+                    // The client runs on Java 17, where Disk is unavailable, and reads the files that its user uploads.
+                    // The shell reads and writes user-specified files. The embedded module creates its data directory,
+                    // and must run in any JVM.
                     Set.of("dev.kelpfs.disk", "dev.kelpfs.embedded", "dev.kelpfs.cli", "dev.kelpfs.core.config",
                             "dev.kelpfs.client.LocalFile",
                             "dev.kelpfs.shell.fs.MetadataFile", "dev.kelpfs.shell.fs.OutputFile",
@@ -70,7 +73,7 @@ class BannedCallsTest {
     void timeChanceAndFilesComeThroughTheirDoors() {
         Set<String> wrong = new TreeSet<>();
         for (JavaClass type : ProgramClasses.ALL) {
-            // Calls, and references to methods, which call later.
+            // Covers both direct calls and method references.
             for (JavaAccess<?> access : type.getAccessesFromSelf()) {
                 if (!(access.getTarget() instanceof CodeUnitAccessTarget target)) continue;
                 for (Ban ban : BANS) {

@@ -21,29 +21,30 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Documents and code agree: comments name pages and headings that exist, as in {@code Source: docs/protocol/master.md,
- * Heartbeats, Volume digest; RFC 9110}, links lead somewhere, and ARCHITECTURE.md knows the modules and types that there are.
+ * Checks that documentation and code agree: comments cite pages and headings that exist, as in {@code Source:
+ * docs/protocol/master.md, Heartbeats, Volume digest; RFC 9110}, links resolve, and ARCHITECTURE.md matches the actual
+ * modules and types.
  */
 class DocumentsTest {
     private static final Pattern COMMENT =
             Pattern.compile("/\\*.*?\\*/|(?:^[ \\t]*//[^\\n]*\\n)+|//[^\\n]*", Pattern.DOTALL | Pattern.MULTILINE);
     private static final Pattern LINE_START = Pattern.compile("\\s*\\n\\s*(?:\\*(?!/)|//)?\\s*");
     private static final Pattern PAGE = Pattern.compile("docs/[\\w/-]+\\.md");
-    /** What may stand behind "Source:": a page, an RFC, an address, or a paper with its year. */
+    /** Matches a "Source:" that is not followed by a page, an RFC, a URL, or a paper with its year. */
     private static final Pattern SOURCE = Pattern.compile(
             "\\bSources?: (?!docs/[\\w/-]+\\.md, |[^.]*(?:RFC \\d|https?://|\\b(?:19|20)\\d\\d\\b))[^.]*");
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?://|mailto:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
     private static final Pattern HEADING = Pattern.compile("^#+ +(.+?) *$", Pattern.MULTILINE);
     private static final Pattern CODE_BLOCK = Pattern.compile("^```.*?^```", Pattern.DOTALL | Pattern.MULTILINE);
 
-    /** In ARCHITECTURE.md, a word in code that begins with a capital and is none throughout. */
+    /** Matches a type name in ARCHITECTURE.md: a code span that is capitalized but not all uppercase. */
     private static final Pattern TYPE = Pattern.compile("`([A-Z][a-z]\\w*)`");
     private static final Set<String> OF_THE_JDK = Set.of("InstantSource", "RandomGenerator");
 
     private static final Path ROOT = SourceTree.ROOT;
-    /** Headings of each document, by its path from the root. */
+    /** Headings of each document, keyed by path relative to the root. */
     private static final Map<String, List<String>> HEADINGS = new TreeMap<>();
-    /** Comments of each source file on one line each, by its path from the root. */
+    /** Comments of each source file, each joined into one line, keyed by path relative to the root. */
     private static final Map<String, List<String>> COMMENTS = new TreeMap<>();
 
     @BeforeAll
@@ -76,7 +77,7 @@ class DocumentsTest {
         return ROOT.relativize(file).toString().replace('\\', '/');
     }
 
-    /** Without blocks of code, in which a line may begin like a heading or hold what looks like a link. */
+    /** Returns the document without its code blocks, whose lines may look like headings or links. */
     private static String text(Path document) throws IOException {
         return CODE_BLOCK.matcher(Files.readString(document)).replaceAll("");
     }
@@ -104,7 +105,11 @@ class DocumentsTest {
                 .isEmpty();
     }
 
-    /** @param behind what follows the page: headings, each behind a comma */
+    /**
+     * Returns the problem with a citation, if any.
+     *
+     * @param suffix the text after the page name: headings, each preceded by a comma
+     */
     private static Optional<String> problem(String page, String behind) {
         List<String> headings = HEADINGS.get(page);
         if (headings == null) return Optional.of(page + " does not exist");
@@ -162,7 +167,10 @@ class DocumentsTest {
         assertThat(dead).as("links to files and headings that do not exist").isEmpty();
     }
 
-    /** As code hosts make it: lower case, blanks as dashes, no other marks. */
+    /**
+     * Returns the anchor that code hosting sites generate: lowercase, with dashes for spaces and other punctuation
+     * removed.
+     */
     private static String anchor(String heading) {
         return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-');
     }

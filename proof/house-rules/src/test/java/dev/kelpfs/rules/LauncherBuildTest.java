@@ -12,11 +12,13 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
 
-/** The launcher builds without tests, on machines that never built Kelp. */
+/** Checks that the launcher can build without tests on a machine that has never built Kelp. */
 class LauncherBuildTest {
     private static final String JARS_OF_TESTS = "/project/dependencies/dependency[type='test-jar' and groupId='dev.kelpfs']/artifactId";
 
-    /** A build without tests makes no jar of tests. Where an older build has installed one, the mistake does not show. */
+    /**
+     * A build without tests produces no test jars. The problem is masked wherever an earlier build has installed them.
+     */
     @Test
     void jarsOfTestsAreNeededByTestsOnly() throws Exception {
         List<String> wrong = new ArrayList<>();

@@ -12,11 +12,11 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * A module uses only the modules that it may use. The table is the one of ARCHITECTURE.md; whoever needs another dependency changes
- * both, and says why.
+ * Enforces the allowed dependencies between modules. The table mirrors ARCHITECTURE.md; to add a dependency, update
+ * both and explain why.
  */
 class ModuleDependenciesTest {
-    /** Which other modules a module may use. */
+    /** Allowed dependencies of each module. */
     private static final Map<String, Set<String>> MAY_USE = Map.ofEntries(
             Map.entry("core", Set.of()),
             Map.entry("wire", Set.of()),
@@ -37,9 +37,9 @@ class ModuleDependenciesTest {
             Map.entry("chunks", Set.of("core", "wire", "rpc", "client", "entry")),
             Map.entry("filerclient", Set.of("core", "wire", "rpc", "client", "entry", "chunks")),
             Map.entry("remote", Set.of("core", "wire")),
-            // One package for each database below it, in a module of its own with the database's driver.
+            // Each database has a subpackage, which lives in a separate module together with its driver.
             Map.entry("filerstore", Set.of("core", "wire")),
-            // Names know no network: neither HTTP nor gRPC.
+            // The namespace must not depend on HTTP or gRPC.
             Map.entry("namespace", Set.of("core", "wire", "disk", "client", "entry", "chunks", "filerstore")),
             Map.entry("filesystem", Set.of(
                     "core", "wire", "http", "content", "serving", "client", "volume", "entry", "chunks", "filerclient", "remote",
@@ -72,7 +72,7 @@ class ModuleDependenciesTest {
                     "core", "disk", "http", "rpc", "serving", "master", "volume", "filesystem", "filer", "identity", "s3", "wire")),
             Map.entry("nio", Set.of("core", "wire", "client", "entry", "chunks", "filerclient")),
             Map.entry("clients", Set.of("nio", "client", "filerclient")),
-            // Programs have this on their class path, and nothing else of Kelp.
+            // This is the only Kelp module on an application's class path.
             Map.entry("embedded", Set.of()),
             Map.entry("junit", Set.of("embedded", "client", "core")));
 

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Finds pairs of packages below a root that reach each other. */
+/** Finds pairs of packages under a root that transitively depend on each other. */
 final class PackageCycles {
     private PackageCycles() {}
 

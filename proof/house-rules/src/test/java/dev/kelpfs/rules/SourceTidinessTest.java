@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What can be seen by reading the sources as text. Every finding names its remedy. */
+/** Text-based checks of the sources. Every failure message says how to fix it. */
 class SourceTidinessTest {
     private static final int MAX_FILE_LINES = 500;
     private static final int MAX_LINE_CHARS = 140;
@@ -26,7 +26,7 @@ class SourceTidinessTest {
     @BeforeAll
     static void find() throws IOException {
         List<Path> found = new ArrayList<>();
-        // Only there: what builds and checkouts write elsewhere comes and goes.
+        // Scan only src, because builds and checkouts create and delete files elsewhere.
         for (Path module : SourceTree.projects()) {
             try (Stream<Path> walk = Files.walk(module.resolve("src"))) {
                 walk.filter(file -> file.toString().endsWith(".java")).forEach(found::add);

@@ -17,27 +17,28 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * The page about messages has every text of a server that tells its operator what to do next. Such a text has a clause that begins with a
- * verb or a command, as in "the port is taken; choose another". The rows of the page name texts by some of their words.
+ * Checks that the troubleshooting page lists every server message that gives the operator a next step. Such a message
+ * has a clause that starts with a verb or a command, as in "the port is taken; choose another". Each row of the page
+ * identifies a message by an excerpt.
  */
 class TroubleshootingTest {
     private static final Path PAGE = SourceTree.ROOT.resolve("docs/troubleshooting.md");
 
-    /** What runs as a server. Libraries and tools answer whoever has called them. */
+    /** Matches server sources. Libraries and tools report directly to their caller. */
     private static final Pattern SERVERS = Pattern.compile(
             "(base/(core|disk|flags|http|content|rpc|serving)|blob/(storage|volume|master|consensus|repair)"
                     + "|files/(?!chunks|entry|filer-client)[^/]+|gateways/(?!hadoop)[^/]+|tools/cli)"
                     + "/src/main/java/dev/kelpfs/(?!cli/(?!server/|configuration/|mount/)).*\\.java");
-    /** Refusals of a wrong request or flag. Who has sent it gets the text, and knows what it was. */
+    /** Matches rejections of an invalid request or flag, whose message goes to the caller, who has the context. */
     private static final Pattern TO_THE_SENDER = Pattern.compile("HttpException\\(4(?!09)|IllegalArgumentException|NamespaceException"
             + "|S3Error\\.|IamError\\.|StepFailedException|InvalidArgumentsException|Flag\\.");
 
     private static final Pattern TOKEN = Pattern.compile("/\\*.*?\\*/|//[^\\n]*|\"\"\".*?\"\"\"|\"([^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+)\""
             + "|'(?:\\\\.|[^'\\\\])++'|([;{}])|[^\\s+;{}\"'/]++|/", Pattern.DOTALL);
-    /** The first word of a clause, which may be a command such as volume.fsck. */
+    /** Matches the first word of a clause, which may be a command such as volume.fsck. */
     private static final Pattern CLAUSE = Pattern.compile("(?:[;.]|(?<=[a-z])\\?) ([A-Za-z]+(?:\\.[a-z][A-Za-z]*)*)(?=[ :.,])");
     private static final Pattern HTML = Pattern.compile("<[a-z]");
-    /** Words, and those that end in -ing, with which a statement begins and no step. */
+    /** Words that start a statement rather than an instruction, as do words ending in -ing. */
     private static final Set<String> NO_STEP = Set.of(
             "a", "an", "the", "it", "its", "this", "that", "these", "those", "they", "their", "there", "nothing", "nobody", "no", "none",
             "not", "some", "all", "any", "each", "every", "everybody", "most", "both", "other", "others", "only", "one", "two", "is", "are",
@@ -47,13 +48,18 @@ class TroubleshootingTest {
             "waits", "clients", "clusters", "members", "leader", "changes", "directories", "files", "filers", "large", "values", "volume");
 
     private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
-    /** Messages of other programs, for which people look here too. */
+    /** Messages from other software that users also look up on this page. */
     private static final Set<String> OF_OTHERS =
             Set.of("Network closed for unknown reason", "PKIX path building failed", "UnknownHostException: bucket.localhost");
 
-    /** @param text with … where values are inserted @param isForOperators whether the page has to have it, if it names a step */
+    /**
+     * A message found in the sources.
+     *
+     * @param text the message, with … in place of inserted values
+     * @param isForOperators whether the page must list the message if it contains a next step
+     */
     private record Message(String file, String text, boolean isForOperators) {
-        /** The first word of the first step, if there is one. */
+        /** Returns the first word of each next step in the message. */
         private Stream<MatchResult> steps() {
             return HTML.matcher(text).find() ? Stream.of() : CLAUSE.matcher(text).results()
                     .filter(clause -> !NO_STEP.contains(clause.group(1).toLowerCase(Locale.ROOT)) && !clause.group(1).endsWith("ing"));
@@ -69,7 +75,7 @@ class TroubleshootingTest {
             return true;
         }
 
-        /** A row for the page, as far as it can be known. */
+        /** Returns a template row for the page. */
         String row() {
             MatchResult step = steps().findFirst().orElseThrow();
             return file + ":\n    | `" + text.substring(0, step.start()).strip() + "` | (cause) | " + text.substring(step.start(1)) + " |\n    (if \"" + step.group(1) + "\" does not start an instruction, add it to NO_STEP)";
@@ -77,7 +83,7 @@ class TroubleshootingTest {
     }
 
     private static final List<Message> MESSAGES = new ArrayList<>();
-    /** What stands in code in the first column of the page. */
+    /** The code spans in the first column of the page. */
     private static final List<String> ROWS = new ArrayList<>();
 
     @BeforeAll
@@ -95,7 +101,7 @@ class TroubleshootingTest {
         }
     }
 
-    /** Adds the text of each statement that has some. */
+    /** Adds the string literals of each statement as one message. */
     private static void addMessages(String file, String source) {
         boolean isServer = SERVERS.matcher(file).matches();
         StringBuilder text = new StringBuilder();

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Records that servers compare while they start have their equality written out. The usual one is generated at its first call, which takes
- * some 5 ms for each type, also with a start-up cache (90 ms for 17 types on two busy cores, JDK 25). A part that is added later and
- * forgotten in a written one would be a hidden bug.
+ * Checks the handwritten {@code equals} of records that servers compare during startup. The default implementation is
+ * generated on first use, which takes about 5 ms per type even with a startup cache (90 ms for 17 types on two busy
+ * cores, JDK 25). A component that is added later but left out of a handwritten method would be a silent bug.
  */
 class WrittenEqualityTest {
     private static final int ONE = 1;
@@ -45,7 +45,11 @@ class WrittenEqualityTest {
         }
     }
 
-    /** @param which the value that each part takes */
+    /**
+     * Creates a record instance.
+     *
+     * @param variants selects the value of each component
+     */
     private static Object make(Class<?> record, int[] which) throws ReflectiveOperationException {
         RecordComponent[] parts = record.getRecordComponents();
         Class<?>[] types = new Class<?>[parts.length];
@@ -73,7 +77,7 @@ class WrittenEqualityTest {
             Arrays.fill(parts, which);
             return make(type, parts);
         }
-        // Ids of the consensus library, for one.
+        // For example, the id types of the consensus library.
         return type.getMethod("valueOf", String.class).invoke(null, "x".repeat(which));
     }
 }

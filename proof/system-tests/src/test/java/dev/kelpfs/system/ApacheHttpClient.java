@@ -28,7 +28,7 @@ import org.apache.hc.core5.http.io.entity.FileEntity;
 import org.apache.hc.core5.http.io.entity.InputStreamEntity;
 import org.apache.hc.core5.util.VersionInfo;
 
-/** Apache HttpClient 5, the most common HTTP client on the JVM besides the JDK's. */
+/** Apache HttpClient 5, the most common JVM HTTP client after the JDK's own. */
 final class ApacheHttpClient implements RealClient {
     private static final int LARGE = 5_000_000;
 
@@ -82,7 +82,7 @@ final class ApacheHttpClient implements RealClient {
                 Response answer = execute(client, post);
                 assertThat(answer.status()).as(new String(answer.body(), StandardCharsets.UTF_8)).isEqualTo(201);
                 site.stored(url, file);
-                // The others send a name that is no ASCII as question marks, or percent-encoded.
+                // The other modes send a non-ASCII file name as question marks or percent-encoded.
                 boolean keepsNames = mode == HttpMultipartMode.LEGACY;
                 if (keepsNames) assertThat(new String(answer.body(), StandardCharsets.UTF_8)).contains(ClientSite.NAME);
             }

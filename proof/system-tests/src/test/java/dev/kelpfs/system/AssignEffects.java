@@ -4,14 +4,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The parameters of an assign request, and how their effect is visible on the assigned volume server.
- * {@link EffectTest} sends each.
+ * The parameters of an assign request and their observable effect on the assigned volume server. {@link EffectTest}
+ * sends each one.
  *
- * @param name of the parameter
- * @param value that can be met
- * @param member of the volume in {@code /status} of its server, as a JSON pointer; empty if the effect is the server itself
- * @param expected its value; or the name of the server
- * @param wrong a value that must be refused; empty if there is none
+ * @param name the parameter name
+ * @param value a value that the cluster can satisfy
+ * @param member JSON pointer into the volume's entry in the server's {@code /status}; empty if the effect is the choice
+ *     of server
+ * @param expected the expected value there, or the server name
+ * @param wrong a value that must be rejected; empty if there is none
  */
 record AssignEffects(String name, String value, String member, String expected, String wrong) {
     static final List<AssignEffects> TABLE = List.of(
@@ -23,7 +24,7 @@ record AssignEffects(String name, String value, String member, String expected, 
             new AssignEffects("dataCenter", "DefaultDataCenter", "/Collection", "", "nowhere"),
             new AssignEffects("dataNode", "outside", "", "outside", "10.9.9.9:1"));
 
-    /** Numbers: any other text must be refused. */
+    /** Numeric parameters, for which any other text must be rejected. */
     static final List<String> NUMBERS = List.of("count", "dataSize", "writableVolumeCount", "preallocate", "memoryMapMaxSizeMb");
 
     /** Parameters that are tested elsewhere or have no effect. */

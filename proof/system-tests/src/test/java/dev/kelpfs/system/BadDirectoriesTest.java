@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** If a directory or port cannot be used, the server prints one line, exits with 255 and changes nothing. */
+/** Checks that a server given an unusable directory or port prints one line, exits with 255 and changes nothing. */
 @ExtendWith(TestDirectories.class)
 class BadDirectoriesTest {
     private static final int FATAL = 255;
@@ -71,7 +71,7 @@ class BadDirectoriesTest {
         }
     }
 
-    /** A server started by nohup works, but ignores {@code kill -HUP}. */
+    /** A server started with nohup works, but ignores {@code kill -HUP}. */
     @Test
     void nohupDisablesReloads(TestDirectory directory) throws Exception {
         try (PortPair ports = PortPair.reserve()) {

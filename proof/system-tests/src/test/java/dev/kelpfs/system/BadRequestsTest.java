@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Invalid requests get a clear response and do not affect existing files. */
+/** Checks that invalid requests get a clear response and do not affect existing files. */
 @ExtendWith(TestDirectories.class)
 class BadRequestsTest {
     private static final String BINARY = "application/octet-stream";

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.imageio.ImageIO;
 
-/** Headless Chromium: pages stored on the server upload and show files. */
+/** Headless Chromium, running pages stored on the server that upload and display files. */
 final class BrowserClient implements RealClient {
     private static final String CHOSEN = """
             const chosen = new DataTransfer();
@@ -50,7 +50,7 @@ final class BrowserClient implements RealClient {
         return ClientSite.program("chromium", "chromium-browser", "google-chrome");
     }
 
-    /** The DOM after the scripts have run. */
+    /** Returns the DOM after the page's scripts have run. */
     private static String dom(ClientSite site, String url) throws Exception {
         List<String> command = new ArrayList<>(List.of(browser().orElseThrow(), "--headless", "--no-sandbox", "--disable-gpu",
                 "--disable-dev-shm-usage", "--no-first-run", "--user-data-dir=" + site.target().getParent(),

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The examples of {@code docs/changes.md}, run as a reader would. */
+/** Runs the examples in {@code docs/changes.md} as a reader would. */
 final class ChangesGuide implements AutoCloseable {
     private static final String PAGE = "docs/changes.md";
     private static final String PROGRAM = """
@@ -32,7 +32,7 @@ final class ChangesGuide implements AutoCloseable {
         this.directory = directory;
     }
 
-    /** Writes the configuration with which a server tells its changes to the Python program. */
+    /** Configures a server to send its change notifications to the Python example. */
     void tellIn(TestDirectory server) throws IOException {
         Receiver.tell(server, hook.http());
     }
@@ -48,7 +48,7 @@ final class ChangesGuide implements AutoCloseable {
     void javaProgramFollows(FilerTree filer) throws Exception {
         String example = GuideExamples.blocks(PAGE, "java").getFirst().replace("localhost:8888", filer.filer());
         List<String> command = GuideExamples.compile(directory, "Changes", PROGRAM.formatted(example));
-        // It prints the changes from its start on.
+        // The example only prints changes made after it starts.
         awaitLine("changes", command, "/pictures java\\.txt", () -> filer.put("/pictures/java.txt", "x"));
     }
 

@@ -23,17 +23,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Runs clients that assign, write, look up and read files through any of the masters, while faults are injected, and
- * records violations of these invariants: keys and volume ids are unique; only one master assigns in a term; lookups
- * find every existing volume on the right server; acknowledged files can be read and are unchanged. Files have one
- * replica and volumes are not moved. Refusals (503) and broken connections are allowed.
+ * Runs clients that assign, write, look up and read files through any master while faults are injected, and records
+ * violations of these invariants: keys and volume ids are unique; only one master assigns per term; lookups find every
+ * existing volume on the right server; acknowledged files are readable and unchanged. Files have one replica and
+ * volumes are never moved. Rejections (503) and broken connections are allowed.
  */
 final class ClientHistory {
     private static final int CONTENT_BYTES = 100;
     private static final int SOME_WRITES = 30;
-    /** Pause between two steps of a client, to leave processor time to the servers. */
+    /** Delay between a client's steps, which leaves CPU time for the servers. */
     private static final long PAUSE_NANOS = 20_000_000;
-    /** One of this number of assignments is for a new collection, which needs a new volume id. */
+    /** One in this many assignments uses a new collection, which requires a new volume id. */
     private static final int ASSIGNS_PER_COLLECTION = 100;
 
     private final HttpFiles http;
@@ -50,14 +50,18 @@ final class ClientHistory {
 
     private record Written(FileId id, String server, Seed content) {}
 
-    /** Server and collection of a volume id. */
+    /** The server and collection that a volume id belongs to. */
     private record Volume(String server, String collection) {}
 
     ClientHistory(HttpFiles http, MasterCluster cluster) {
         this(http, cluster::masters);
     }
 
-    /** @param masters returns host and port of all current masters */
+    /**
+     * Creates a history.
+     *
+     * @param masters supplies the host and port of all current masters
+     */
     ClientHistory(HttpFiles http, Supplier<List<String>> masters) {
         this.http = http;
         this.masters = masters;
@@ -72,7 +76,7 @@ final class ClientHistory {
         terms.start();
     }
 
-    /** Number of acknowledged writes. */
+    /** Returns the number of acknowledged writes. */
     long acknowledged() {
         return acknowledged.get();
     }
@@ -84,12 +88,12 @@ final class ClientHistory {
         assertThat(wrong()).isEmpty();
     }
 
-    /** The violations found so far. */
+    /** Returns the violations found so far. */
     List<String> wrong() {
         return List.copyOf(wrong);
     }
 
-    /** A volume with an old file. */
+    /** Returns a volume that holds a previously written file. */
     VolumeId someVolume() {
         return written.getFirst().id.volume();
     }
@@ -168,8 +172,8 @@ final class ClientHistory {
     }
 
     /**
-     * A file may be missing for a moment: its server was just killed or restarted, or the master has just lost its
-     * leader. Anything else is a violation.
+     * A lookup may fail briefly if the file's server was just killed or restarted, or the master just lost its leader.
+     * Anything else is a violation.
      */
     private void expectFoundSoon(Written file, FullResponse first) throws InterruptedException {
         try {
@@ -179,7 +183,7 @@ final class ClientHistory {
         }
     }
 
-    /** Looks the file up through any master, because some may be down or removed. */
+    /** Looks up the file on each master in turn, because some may be down or removed. */
     private boolean isFound(Written file) throws InterruptedException {
         for (String master : masters.get()) {
             try {
@@ -201,9 +205,9 @@ final class ClientHistory {
     }
 
     /**
-     * Reads all acknowledged files; all servers must be up.
+     * Reads all acknowledged files and returns those that are lost. All servers must be up.
      *
-     * @param patient a client with a long timeout, because no response counts as a lost file
+     * @param patient a client with a long timeout, because a timeout counts as a lost file
      */
     List<String> lost(HttpFiles patient) throws InterruptedException {
         List<String> lost = new ArrayList<>();

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The environment for testing client programs: a server, a directory with files to send, and checks of stored files. */
+/** Environment for testing real clients: a server, a directory of files to upload, and assertions on stored files. */
 final class ClientSite {
     private static final int LIMIT_SECONDS = 90;
     /** A typical file name with spaces and other special characters. */
@@ -39,19 +39,19 @@ final class ClientSite {
         return "http://" + server.master();
     }
 
-    /** A URL for a new file. */
+    /** Returns the URL for a new file. */
     String place() throws InterruptedException {
         return places(1);
     }
 
-    /** A URL for several new files; the others have the suffixes {@code _1} and so on. */
+    /** Returns the URL of the first of several new files; the others have the suffixes {@code _1} and so on. */
     String places(int count) throws InterruptedException {
         HttpFiles.Place place = Await.value("a file id is assigned", Duration.ofSeconds(60),
                 () -> http.tryAssign(server.master(), "?count=" + count));
         return "http://" + place.url() + "/" + place.id();
     }
 
-    /** Creates a file of random bytes with {@link #NAME}. */
+    /** Creates a file named {@link #NAME} with random content. */
     Path file(int bytes) throws IOException {
         return write(NAME, seed.derive(made++).bytes(bytes));
     }
@@ -60,7 +60,7 @@ final class ClientSite {
         return Files.write(Files.createDirectories(directory.resolve("files" + made++)).resolve(name), content);
     }
 
-    /** An unused path for downloads. */
+    /** Returns an unused path for a download. */
     Path target() throws IOException {
         return Files.createDirectories(directory.resolve("got" + made++)).resolve("file");
     }
@@ -92,7 +92,11 @@ final class ClientSite {
         return answer;
     }
 
-    /** Runs a program to its end. @return what it printed on standard output; with another exit code than 0 the test fails */
+    /**
+     * Runs a command to completion, and fails the test if it exits with a nonzero code.
+     *
+     * @return its standard output
+     */
     String run(String... command) throws IOException, InterruptedException {
         return run(List.of(command), 0);
     }
@@ -113,7 +117,7 @@ final class ClientSite {
         }
     }
 
-    /** Whether a program is there, and prints something that begins so. */
+    /** Returns whether a command is installed and its output starts with the given prefix. */
     static boolean says(String beginning, String... command) {
         if (program(command[0]).isEmpty()) return false;
         try {
@@ -124,7 +128,7 @@ final class ClientSite {
         }
     }
 
-    /** Finds a program in {@code PATH}. */
+    /** Finds an executable on the {@code PATH}. */
     static Optional<String> program(String... names) {
         return Stream.of(names)
                 .flatMap(name -> Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(part -> Path.of(part, name)))

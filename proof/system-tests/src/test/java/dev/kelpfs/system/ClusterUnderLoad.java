@@ -6,10 +6,10 @@ import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.TestDirectory;
 import java.time.Duration;
 
-/** A {@link SpreadCluster} with clients under constant load, and methods that inject faults. */
+/** A {@link SpreadCluster} under constant client load, with methods for injecting faults. */
 final class ClusterUnderLoad {
     private static final int CLIENTS = 6;
-    /** Timeout of clients, short so that a hanging master does not block them. */
+    /** Client timeout, kept short so that a hung master does not block clients. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final HttpFiles http = new HttpFiles();
@@ -28,7 +28,7 @@ final class ClusterUnderLoad {
         members = new MemberFaults(cluster, http, history, seed.derive(-2).random());
     }
 
-    /** Starts all servers and clients at the same time; returns when files are written and all servers are connected. */
+    /** Starts all servers and clients concurrently, and returns once writes succeed and all servers are connected. */
     static ClusterUnderLoad start(TestDirectory directory, Seed seed) throws Exception {
         ClusterUnderLoad made = new ClusterUnderLoad(directory, seed);
         try {
@@ -44,7 +44,7 @@ final class ClusterUnderLoad {
         }
     }
 
-    /** Fails if clients found violations. */
+    /** Fails if the clients found any violations. */
     void nothingWentWrong() {
         assertThat(history.wrong()).isEmpty();
     }

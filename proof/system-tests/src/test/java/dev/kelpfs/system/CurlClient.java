@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 
-/** curl, in all forms in which it can send a file. */
+/** Tests every way in which curl can upload a file. */
 final class CurlClient implements RealClient {
     private static final byte[] TEXT = "the same words again and again ".repeat(1000).getBytes(StandardCharsets.US_ASCII);
     private static final int LARGE = 5_000_000;
@@ -27,7 +27,7 @@ final class CurlClient implements RealClient {
 
     @Override
     public Optional<String> missing() {
-        // Older ones do not know this option, and say nothing else.
+        // Older versions reject this option and print no version.
         return ClientSite.says("curl ", "curl", "--fail-with-body", "-V") ? Optional.empty()
                 : Optional.of("curl 7.76 or later is not installed (Debian: curl)");
     }
@@ -71,7 +71,7 @@ final class CurlClient implements RealClient {
         return site.run(command, 0);
     }
 
-    /** In a shell, for pipes. {@code $1} and so on are the arguments. */
+    /** Runs a shell script, for commands that need pipes. The arguments are available as {@code $1} and so on. */
     private static String shell(ClientSite site, String script, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("sh", "-ec", script, "sh"));
         command.addAll(List.of(arguments));

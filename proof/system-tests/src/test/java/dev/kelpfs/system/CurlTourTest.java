@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the examples with file ids in {@code docs/first-steps.md} with curl. */
+/** Runs the file id examples from {@code docs/first-steps.md} with curl. */
 @ExtendWith(TestDirectories.class)
 class CurlTourTest {
     @Test

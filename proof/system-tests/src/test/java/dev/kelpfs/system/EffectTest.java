@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Every option of a request takes effect, or the request is refused. The tables are {@link UploadEffects},
- * {@link ReadEffects}, {@link AssignEffects} and {@link FilerEffects}. Uploads carry all pairs of options, over a file of
- * the same bytes, and are read at both copies after their servers were killed.
+ * Checks that every request option either takes effect or causes the request to be rejected. The tables are
+ * {@link UploadEffects}, {@link ReadEffects}, {@link AssignEffects} and {@link FilerEffects}. Uploads cover all pairs
+ * of options, overwrite a file with the same content, and are read from both replicas after their servers are killed.
  */
 class EffectTest {
     private static final HttpFiles HTTP = new HttpFiles();
@@ -48,10 +48,14 @@ class EffectTest {
     private static VolumeCluster.Server outside;
     private static VolumeCluster.Filer filer;
 
-    /** Ways to send a file. */
+    /** Upload methods. */
     private enum Way { FORM_BY_POST, FORM_BY_PUT, BODY_BY_PUT, BODY_BY_POST, TO_A_SERVER_WITHOUT_THE_VOLUME, SUBMIT_FORM, SUBMIT_BODY }
 
-    /** @param options the chosen option of each effect, in the order of the table */
+    /**
+     * An upload that was sent.
+     *
+     * @param options the option chosen for each effect, in table order
+     */
     private record Sent(Way way, List<UploadEffects.Option> options, UploadDraft draft, FileId id) {
         @Override
         public String toString() {
@@ -100,7 +104,7 @@ class EffectTest {
 
     private static Sent send(int[] row, Seed seed) throws IOException, InterruptedException {
         Way way = Way.values()[row[0]];
-        // Text, so that the server compresses it, with a length and a content of its own.
+        // Use text so that the server compresses it, with a distinct length and content for each upload.
         UploadDraft draft = new UploadDraft(("a line of text " + seed + "\n").repeat(40).getBytes(StandardCharsets.US_ASCII));
         List<UploadEffects.Option> options = new ArrayList<>();
         for (int i = 0; i < UploadEffects.TABLE.size(); i++) options.add(UploadEffects.TABLE.get(i).options().get(row[i + 1]));
@@ -114,7 +118,7 @@ class EffectTest {
             return new Sent(way, options, draft, FileId.parse(answer.json().path("fid").asString()));
         }
         HttpFiles.Place place = Await.value("a file id is assigned", VolumeCluster.LIMIT, () -> CLUSTER.tryAssign("001"));
-        // The same content with other metadata is another file.
+        // The same content with different metadata must count as a different file.
         assertThat(HTTP.postForm(place.url() + "/" + place.id(), "first.txt", "text/plain", draft.sent).status()).isEqualTo(201);
         String server = way == Way.TO_A_SERVER_WITHOUT_THE_VOLUME ? outside.address() : place.url();
         HttpRequest.Builder request = HTTP.request(server + "/" + place.id() + draft.query());
@@ -176,7 +180,7 @@ class EffectTest {
             softly.assertThat(answer.status()).as("%s: %s", carried, answer).isEqualTo(effect.status());
             softly.assertThat(answer.header(expected[0])).as(carried).isEqualTo(expected.length > 1 ? expected[1] : "");
         }
-        // A range request for the compressed form is not continued with the plain one.
+        // A range request for the compressed representation must not resume with the uncompressed one.
         FullResponse rest = HTTP.send(HTTP.request(url).header("Range", "bytes=100-").header("If-Range", packed));
         softly.assertThat(rest.status()).isEqualTo(200);
         softly.assertThat(HTTP.delete(url).status()).isEqualTo(202);
@@ -233,7 +237,7 @@ class EffectTest {
         });
     }
 
-    /** The tables say which other test covers a parameter. */
+    /** The tables refer to other tests that cover some of the parameters. */
     @Test
     void testsThatTheTablesNameExist() throws IOException {
         Set<String> named = new HashSet<>();
@@ -258,7 +262,7 @@ class EffectTest {
         AssignEffects.TABLE.forEach(effect -> known.add(effect.name()));
         known.addAll(ReadEffects.ELSEWHERE.keySet());
         known.addAll(AssignEffects.ELSEWHERE.keySet());
-        // Parameters of media types.
+        // Media type parameters.
         known.addAll(List.of("filename", "name"));
         Set<String> missing = new HashSet<>();
         for (String source : List.of("blob/volume/src/main/java/dev/kelpfs/volume/file",

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The result of a {@code ./weed} tool: its exit code and output. */
+/** The exit code and output of a {@code ./weed} command. */
 record EndedTool(int code, String out, String err) {
     private static final int LIMIT_SECONDS = 120;
 
@@ -23,12 +23,12 @@ record EndedTool(int code, String out, String err) {
         EndedTool end() throws IOException, InterruptedException;
     }
 
-    /** Retries a shell command until it succeeds, because membership changes are refused during an election. */
+    /** Retries a shell command until it succeeds, because membership changes are rejected during an election. */
     static EndedTool awaitSuccess(String line, Run run) throws InterruptedException {
         return Await.value(line + " succeeds", Await.LONGEST, () -> {
             EndedTool ended = run.end();
             if (ended.code == 0) return Optional.of(ended);
-            // An earlier attempt may have removed it, although it reported a failure.
+            // An earlier attempt may have removed the member even though it reported a failure.
             if (line.startsWith("cluster.raft.remove") && ended.err.contains(" is not a member; ")) return Optional.of(ended);
             throw new IOException(ended.toString());
         });
@@ -38,7 +38,7 @@ record EndedTool(int code, String out, String err) {
         return new JsonMapper().readTree(out);
     }
 
-    /** Runs {@code ./weed <arguments>} in a directory, with this on its standard input, to its end. */
+    /** Runs {@code ./weed <arguments>} to completion in a directory, with the given standard input. */
     static EndedTool run(TestDirectory directory, byte[] input, String... arguments) throws IOException, InterruptedException {
         return run(directory, input, Map.of(), arguments);
     }
@@ -66,7 +66,7 @@ record EndedTool(int code, String out, String err) {
         return run(directory, input.getBytes(StandardCharsets.UTF_8), arguments);
     }
 
-    /** The same with variables on top of those of this process. */
+    /** Runs {@code ./weed <arguments>} with additional environment variables. */
     static EndedTool run(TestDirectory directory, String input, Map<String, String> environment, String... arguments)
             throws IOException, InterruptedException {
         return run(directory, input.getBytes(StandardCharsets.UTF_8), environment, arguments);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
-/** Erasure coding end to end: files stay readable after the loss of shards. */
+/** End-to-end test of erasure coding: files stay readable after shards are lost. */
 @Tag("heavy")
 @ExtendWith(TestDirectories.class)
 class ErasureCodingTest {
@@ -45,7 +45,7 @@ class ErasureCodingTest {
 
             boolean isEncoded = killTheShellWhileItEncodes(directory, cluster, servers, volume);
             assertAllReadable(http, servers, files);
-            // The lock of the dead shell ends by itself.
+            // The killed shell's lock expires automatically.
             String next = isEncoded ? "lock; unlock" : "lock; ec.encode -volumeId=" + volume;
             Await.until("another shell encodes it", Await.LONGEST,
                     () -> EndedTool.run(directory, next, "shell", "-master=" + cluster.master()).code() == 0);
@@ -79,7 +79,7 @@ class ErasureCodingTest {
         }
     }
 
-    /** When the server returns, its shards are on others too. */
+    /** When the server comes back, its shards are duplicated on other servers. */
     private static void rebuildTheShardsOfADeadServer(
             HttpFiles http, TestDirectory directory, VolumeCluster cluster, List<VolumeCluster.Server> servers, Map<String, byte[]> files)
             throws Exception {
@@ -100,7 +100,7 @@ class ErasureCodingTest {
         assertAllReadable(http, servers, files);
     }
 
-    /** No read fails while shards move. */
+    /** Checks that no read fails while shards are moving. */
     private static void spreadOverNewServers(
             HttpFiles http, TestDirectory directory, VolumeCluster cluster, List<VolumeCluster.Server> servers, Map<String, byte[]> files)
             throws Exception {
@@ -125,7 +125,11 @@ class ErasureCodingTest {
         assertAllReadable(http, servers, files);
     }
 
-    /** As soon as shards have reached a second server. @return whether it was done before it died, as may happen on a busy machine */
+    /**
+     * Kills the shell as soon as shards reach a second server.
+     *
+     * @return whether encoding finished before the kill, which can happen on a busy machine
+     */
     private static boolean killTheShellWhileItEncodes(
             TestDirectory directory, VolumeCluster cluster, List<VolumeCluster.Server> servers, String volume) throws Exception {
         ProcessPlan plan = WeedLauncher.plan("tool", directory.path(), List.of("shell", "-master=" + cluster.master()));
@@ -136,7 +140,7 @@ class ErasureCodingTest {
         try (Writer line = shell.outputWriter()) {
             line.write("lock; ec.encode -volumeId=" + volume + "\n");
             line.flush();
-            // The second wait looks often again: the encoding ends a moment later.
+            // Use a second wait to reset the polling backoff, because encoding finishes moments later.
             Await.until("shards are created", Await.LONGEST, () -> holders(servers, volume) > 0);
             Await.until("shards are on two servers", Await.LONGEST, () -> holders(servers, volume) > 1);
             shell.destroyForcibly().waitFor();
@@ -146,7 +150,7 @@ class ErasureCodingTest {
         return isEncoded;
     }
 
-    /** The number of servers with shards of the volume. */
+    /** Returns the number of servers that hold shards of the volume. */
     private static int holders(List<VolumeCluster.Server> servers, String volume) throws IOException {
         int holders = 0;
         for (VolumeCluster.Server server : servers) {
@@ -155,7 +159,7 @@ class ErasureCodingTest {
         return holders;
     }
 
-    /** Files of one volume, by their ids. */
+    /** Stores files in a single volume and returns their contents by id. */
     private Map<String, byte[]> store(HttpFiles http, VolumeCluster cluster) throws Exception {
         HttpFiles.Place place = Await.value("file ids are assigned", Await.LONGEST, () -> http.tryAssign(cluster.master(), "?count=" + FILES));
         Map<String, byte[]> files = new HashMap<>();
@@ -190,7 +194,7 @@ class ErasureCodingTest {
         assertThat(shell.code()).as(shell.out() + shell.err()).isZero();
     }
 
-    /** Files of all servers whose names match. */
+    /** Returns the files on all servers whose names match the pattern. */
     private static List<Path> list(List<VolumeCluster.Server> servers, String pattern) throws IOException {
         List<Path> found = new ArrayList<>();
         for (VolumeCluster.Server server : servers) {

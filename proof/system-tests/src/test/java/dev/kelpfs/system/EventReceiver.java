@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A program that gets the events of buckets. First it is overloaded. */
+/** A webhook receiver for bucket events. It initially responds as if overloaded. */
 final class EventReceiver implements AutoCloseable {
     private final HttpServer server;
     private final List<String> events = new CopyOnWriteArrayList<>();
@@ -37,7 +37,11 @@ final class EventReceiver implements AutoCloseable {
         server.start();
     }
 
-    /** Makes it a target, as the shell does. @return its name for rules */
+    /**
+     * Defines this receiver as a target, as the shell does.
+     *
+     * @return the ARN to use in notification rules
+     */
     String define(String filer) throws IOException {
         String json = "{\"kind\": \"webhook\", \"endpoint\": \"http://127.0.0.1:" + server.getAddress().getPort() + "/hook\"}";
         long now = System.currentTimeMillis() / 1000;
@@ -57,7 +61,7 @@ final class EventReceiver implements AutoCloseable {
         isReady = true;
     }
 
-    /** The objects had one byte more each time, and then they were deleted. What came twice is left out. */
+    /** Checks the events for an object that grew by one byte per write and was then deleted. Duplicates are ignored. */
     void requireAllInOrder(int last) throws InterruptedException {
         Await.until("the delete event is received", Await.LONGEST, () -> events.stream().anyMatch(event -> event.contains("ObjectRemoved:Delete")));
         assertThat(events.getFirst()).contains("s3:TestEvent");

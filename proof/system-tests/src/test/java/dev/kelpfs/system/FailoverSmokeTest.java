@@ -115,7 +115,9 @@ class FailoverSmokeTest {
         }
     }
 
-    /** Ensures that the kill takes a replica of an acknowledged file offline, regardless of which node is the leader. */
+    /**
+     * Ensures that the kill takes a replica of an acknowledged file offline, regardless of which node is the leader.
+     */
     private void writeUntilEveryNodeHasData(int node) throws InterruptedException {
         Set<String> servers = new HashSet<>();
         Await.until("every volume server stores a file", Await.LONGEST, () -> {

@@ -20,12 +20,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Kills, pauses, stops and restarts three masters under load. All tests share one cluster and run in order; each restores it. */
+/**
+ * Kills, pauses, stops and restarts three masters under load. All tests share one cluster and run in order; each
+ * restores it.
+ */
 @ExtendWith(TestDirectories.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FailoverTest {
     private static final int CLIENTS = 6;
-    /** Longer than any test. */
+    /** Longer than any test takes. */
     private static final int PRE_STOP_SECONDS = 600;
 
     private static final Seed SEED = Seed.announced("FailoverTest");
@@ -108,7 +111,7 @@ class FailoverTest {
         process.signal(Signal.TERM);
         Await.until("a new leader is elected", MasterCluster.LIMIT, () -> cluster.leader().filter(other -> other != leader).isPresent());
         history.expectMoreWrites("a new leader is elected");
-        // Its volume server still serves clients for {@code preStopSeconds}.
+        // Its volume server keeps serving clients for {@code preStopSeconds}.
         assertThat(process.isAlive()).as("the stopping process is still running").isTrue();
         process.kill();
         cluster.start(leader);
@@ -127,12 +130,12 @@ class FailoverTest {
         assertThat(history.lost(http)).isEmpty();
     }
 
-    /** The leader may change during the start. */
+    /** Retries, because the leader may change during startup. */
     private static void awaitStatus(int status, String url) throws InterruptedException {
         Await.until(status + " from " + url, MasterCluster.LIMIT, () -> http.get(url).status() == status);
     }
 
-    /** All masters know the leader, and all volume servers are known to it. */
+    /** Waits until all masters know the leader and all volume servers are connected to it. */
     private static void allAreWell() throws InterruptedException {
         for (int i = 0; i < cluster.size(); i++) {
             String master = cluster.master(i);

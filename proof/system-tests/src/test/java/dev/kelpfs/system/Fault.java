@@ -2,7 +2,10 @@ package dev.kelpfs.system;
 
 import java.util.Locale;
 
-/** The faults for a {@link ClusterUnderLoad}. Each starts with a healthy cluster and ends when it is healthy again. */
+/**
+ * The faults that can be injected into a {@link ClusterUnderLoad}. Each starts with a healthy cluster and ends once it
+ * is healthy again.
+ */
 enum Fault {
     LEADER_KILLED(cluster -> cluster.processes.leaderKilled()),
     FOLLOWER_KILLED(cluster -> cluster.processes.followerKilled()),

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Injects all faults in random order into one cluster under load: {@code -Dkelp.soak.rounds=50}. All are equally
- * frequent. The seed reproduces the order, not the timing.
+ * Injects all faults in random order into one cluster under load; enable with {@code -Dkelp.soak.rounds=50}. All faults
+ * are equally frequent. The seed reproduces the order, but not the timing.
  */
 @ExtendWith(TestDirectories.class)
 @EnabledIfSystemProperty(named = FaultSoakTest.ROUNDS, matches = "[1-9][0-9]*",

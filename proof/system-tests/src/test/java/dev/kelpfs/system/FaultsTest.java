@@ -10,8 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Three masters and three volume servers under load, with network failures and restarts. All tests share one cluster. Faults of
- * {@link FailoverTest} and {@link MembershipTest} are not repeated; {@link FaultSoakTest} has all.
+ * Tests three masters and three volume servers under load, with network failures and restarts. All tests share one
+ * cluster. The faults covered by {@link FailoverTest} and {@link MembershipTest} are not repeated;
+ * {@link FaultSoakTest} runs all of them.
  */
 @ExtendWith(TestDirectories.class)
 class FaultsTest {

@@ -13,30 +13,35 @@ import java.util.zip.GZIPOutputStream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The options of an upload to a filer, and how their effect is visible. {@link EffectTest} sends them in all pairs.
+ * The options of a filer upload and their observable effects. {@link EffectTest} sends all pairs of them.
  *
- * @param name of the parameter or header
- * @param options possible values; the first one omits it
+ * @param name the parameter or header name
+ * @param options the possible values; the first one omits the option
  */
 record FilerEffects(String name, List<Option> options) {
-    /** @param effect what the stored file then shows */
+    /**
+     * One value of an option.
+     *
+     * @param effect what must be observable on the stored file
+     */
     record Option(Consumer<UploadDraft> send, Effect effect) {
         static final Option NONE = new Option(draft -> { }, stored -> "");
     }
 
     /** Checks the effect. */
     interface Effect {
-        /** @return what is wrong; empty if nothing is */
+        /** Returns a description of the mismatch, or an empty string if there is none. */
         String fault(Stored stored);
     }
 
     /**
      * A stored file.
      *
-     * @param answer to a plain GET
-     * @param entry its entry as JSON
-     * @param volume the volume with its data, as one of its servers reports it; empty if the data is in the entry
-     * @param servers the addresses of all servers with that volume
+     * @param response the response to a plain GET
+     * @param entry the file's entry as JSON
+     * @param volume the volume that holds the data, as reported by one of its servers; empty if the data is stored
+     *     inline
+     * @param servers the addresses of all servers that hold the volume
      */
     record Stored(FullResponse answer, JsonNode entry, Optional<JsonNode> volume, List<String> servers) {
         private String ofVolume(String pointer, String expected) {
@@ -45,10 +50,10 @@ record FilerEffects(String name, List<Option> options) {
     }
 
     /**
-     * The table.
+     * Returns the table.
      *
-     * @param server a volume server that can take every file; those with a {@code dataNode} go there
-     * @param elsewhere a volume server on another rack
+     * @param server a volume server that can store any file; used as the {@code dataNode}
+     * @param elsewhere a volume server in another rack
      */
     static List<FilerEffects> table(String server, String elsewhere) {
         return List.of(
@@ -64,7 +69,7 @@ record FilerEffects(String name, List<Option> options) {
                 query("dataNode", server, stored ->
                         stored.volume.isEmpty() || stored.servers.contains(server) ? "" : "stored on " + stored.servers),
                 query("saveInside", "true", stored -> stored.volume.isEmpty() ? "" : "not stored inline"),
-                // Only a loss of power shows it.
+                // Observable only after a power loss.
                 query("fsync", "true", stored -> ""),
                 header("Content-Disposition", "attachment; filename=\"x.txt\""),
                 header("Content-Language", "de"),
@@ -76,12 +81,12 @@ record FilerEffects(String name, List<Option> options) {
                 new FilerEffects("Content-Encoding", List.of(Option.NONE,
                         new Option(FilerEffects::gzip, answers("Content-Encoding", "gzip")),
                         new Option(draft -> draft.fileHeaders.put("Content-Encoding", "br"), answers("Content-Encoding", "br")))),
-                // Others are refused: FilesOverHttpTest of the filer.
+                // The filer's FilesOverHttpTest checks that mismatches are rejected.
                 new FilerEffects("Content-MD5", List.of(Option.NONE, new Option(
                         draft -> draft.fileHeaders.put("Content-MD5", md5(draft.sent)), stored -> ""))));
     }
 
-    /** Parameters without a row in the table above, and where they are tested or why they have no effect. */
+    /** Parameters that are not in the table above, with where they are tested or why they have no effect. */
     static final Map<String, String> ELSEWHERE = Map.ofEntries(
             Map.entry("maxMB", "EffectTest counts the chunks"),
             Map.entry("op", "EffectTest appends"),

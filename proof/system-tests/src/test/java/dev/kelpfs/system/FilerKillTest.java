@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A thousand random operations of several clients at a filer that is killed again and again while they run. After each start every
- * client finds its files as it left them, and in the end all data has a file and every file its data. {@code -Dkelp.filer.kills=20}
- * lasts longer.
+ * Runs a thousand random operations from several clients against a filer that is killed repeatedly. After each restart
+ * every client must find its files as it left them, and at the end there must be no orphaned or missing data. Use
+ * {@code -Dkelp.filer.kills=20} for a longer run.
  */
 @ExtendWith(TestDirectories.class)
 class FilerKillTest {
@@ -54,7 +54,11 @@ class FilerKillTest {
         }
     }
 
-    /** Lets all users work. @param killAfter the number of operations after which the server is killed, in the middle of others */
+    /**
+     * Runs the workload of all users.
+     *
+     * @param killAfter the number of operations after which the server is killed, while others are in flight
+     */
     private static void operate(ExecutorService threads, List<FilerUser> users, WeedServer server, int killAfter) throws Exception {
         AtomicInteger done = new AtomicInteger();
         List<Future<?>> running = new ArrayList<>();

@@ -21,7 +21,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A filer with Redis as its store, configured as in docs/filer-stores.md. Filer and database are killed in turn. */
+/**
+ * Tests a filer with a Redis store, configured as in docs/filer-stores.md. The filer and the database are killed in
+ * turn.
+ */
 @ExtendWith(TestDirectories.class)
 class FilerOnRedisTest {
     @Test

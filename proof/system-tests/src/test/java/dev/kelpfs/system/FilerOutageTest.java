@@ -24,13 +24,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A filer whose cluster is full, and whose master is away: reads go on, writes say why they fail, and nothing is left over. */
+/**
+ * Tests a filer whose cluster is full and whose master is down: reads continue, writes fail with a clear reason, and no
+ * data is orphaned.
+ */
 @Tag("heavy")
 @ExtendWith(TestDirectories.class)
 class FilerOutageTest {
     private static final String HOST = "127.0.0.1";
     private static final Duration LIMIT = Await.LONGEST;
-    /** Longer than the filer waits for a master. */
+    /** Longer than the filer's timeout for reaching a master. */
     private static final Duration ANSWER = Duration.ofMinutes(3);
     private static final byte[] CONTENT = new Seed(9).bytes(700_000);
     private static final int LARGE = 12 << 20;
@@ -61,7 +64,7 @@ class FilerOutageTest {
 
         startVolume(directory, 2);
         Await.until("space is available again", LIMIT, () -> put("/kept", BodyPublishers.ofByteArray(CONTENT)).status() == 201);
-        // The new process has never used the volume of that file.
+        // The new process has never accessed that file's volume.
         filer.close();
         startFiler(directory);
         FullResponse cut = put("/cut?maxMB=1", BodyPublishers.ofInputStream(() -> new KillingStream(master)));
@@ -77,7 +80,7 @@ class FilerOutageTest {
                 directory, "volume.fsck -cutoffTimeAgo=0s", "shell", "-master=" + address(0)).out().contains("no orphan data"));
     }
 
-    /** Kills the master when half of it is read. */
+    /** A stream that kills the master once half of it has been read. */
     private static final class KillingStream extends InputStream {
         private final InputStream content = new ByteArrayInputStream(new Seed(10).bytes(LARGE));
         private final ManagedProcess master;

@@ -8,32 +8,44 @@ import java.util.Map;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** The files of a filer, over HTTP. @param filer host and port */
+/**
+ * Accesses a filer's files over HTTP.
+ *
+ * @param filer the filer's host and port
+ */
 record FilerTree(HttpFiles http, String filer) {
     private static final int DIRECTORY = 1 << 31;
 
-    /** Stores a file in chunks of 1 MiB. */
+    /** Stores a file in 1 MiB chunks. */
     void put(String path, String content) throws IOException, InterruptedException {
         expect(201, http.send(http.request(filer + path + "?maxMB=1").PUT(BodyPublishers.ofString(content))));
     }
 
-    /** Adds text to the end of a file, or makes it. */
+    /** Appends text to a file, creating it if necessary. */
     void append(String path, String more) throws IOException, InterruptedException {
         expect(201, http.send(http.request(filer + path + "?op=append").PUT(BodyPublishers.ofString(more))));
     }
 
-    /** @return whether there was such a file or directory */
+    /**
+     * Deletes a path recursively.
+     *
+     * @return whether the file or directory existed
+     */
     boolean delete(String path) throws IOException, InterruptedException {
         return http.delete(filer + path + "?recursive=true").status() == 204;
     }
 
-    /** @return false if there is no such file, or something else is in the way */
+    /**
+     * Moves a path.
+     *
+     * @return false if the source does not exist or the destination conflicts
+     */
     boolean move(String from, String to) throws IOException, InterruptedException {
         String query = "?mv.from=" + URLEncoder.encode(from, StandardCharsets.UTF_8);
         return http.post(filer + to + query, "text/plain", new byte[0]).status() == 204;
     }
 
-    /** Empty if there is no such file. */
+    /** Returns a file's content, or an empty string if it does not exist. */
     String content(String path) throws IOException, InterruptedException {
         FullResponse answer = http.get(filer + path);
         if (answer.status() == 404) return "";
@@ -41,12 +53,12 @@ record FilerTree(HttpFiles http, String filer) {
         return answer.text();
     }
 
-    /** What the filer knows of the entries of a directory, as JSON. */
+    /** Returns the metadata of a directory's entries as JSON. */
     String details(String directory) throws IOException, InterruptedException {
         return http.send(http.request(filer + directory + "/").header("Accept", "application/json").GET()).text();
     }
 
-    /** The contents of all files below a directory, by path; directories have none. */
+    /** Returns the contents of all files under a directory, keyed by path; directories map to an empty string. */
     Map<String, String> all(String directory) throws IOException, InterruptedException {
         Map<String, String> all = new TreeMap<>();
         FullResponse listing = http.send(http.request(filer + directory + "/?limit=10000").header("Accept", "application/json").GET());

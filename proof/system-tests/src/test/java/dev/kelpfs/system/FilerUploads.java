@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import tools.jackson.databind.JsonNode;
 
-/** Uploads to a filer with all pairs of the options in {@link FilerEffects}, and the checks of what was stored. */
+/** Uploads files to a filer with all pairs of the options in {@link FilerEffects}, and checks what was stored. */
 final class FilerUploads {
     private final HttpFiles http;
     private final VolumeCluster cluster;
@@ -25,12 +25,16 @@ final class FilerUploads {
     private final List<FilerEffects> table;
     private final List<Sent> all = new ArrayList<>();
 
-    /** Ways to send a file. */
+    /** Upload methods. */
     private enum Way { BODY, BODY_OVER_ANOTHER_FILE, FORM, FORM_INTO_A_DIRECTORY, APPEND_TO_NOTHING }
 
     private static final List<String> PLACE = List.of("collection", "replication", "disk", "dataCenter", "rack", "dataNode");
 
-    /** @param options the chosen option of each effect, in the order of the table */
+    /**
+     * An upload that was sent.
+     *
+     * @param options the option chosen for each effect, in table order
+     */
     private record Sent(Way way, List<FilerEffects.Option> options, UploadDraft draft, String path) {}
 
     FilerUploads(HttpFiles http, VolumeCluster cluster, String filer, List<VolumeCluster.Server> servers, List<FilerEffects> table) {
@@ -60,11 +64,11 @@ final class FilerUploads {
             assertThat(http.send(old.PUT(HttpRequest.BodyPublishers.ofString("old".repeat(1000)))).status()).isEqualTo(201);
         }
         if (way == Way.APPEND_TO_NOTHING) {
-            // Appended data is never stored in an entry.
+            // Appended data is never stored inline.
             draft.query.remove("saveInside");
             draft.query.put("op", "append");
         }
-        // Content inside an entry has no place of its own: the two are refused together, as FilesOverHttpTest of the filer sees.
+        // Inline content has no placement, so combining the two is rejected; see the filer's FilesOverHttpTest.
         if (draft.query.containsKey("saveInside")) draft.query.keySet().removeAll(PLACE);
         boolean isForm = way == Way.FORM || way == Way.FORM_INTO_A_DIRECTORY;
         if (isForm) draft.fileName = "file";
@@ -110,7 +114,7 @@ final class FilerUploads {
         return sent.path + " " + sent.way + " " + given.toList();
     }
 
-    /** Parts of a file: appended and written over, in chunks of 1 MiB. */
+    /** Checks appends and partial overwrites of a file with 1 MiB chunks. */
     void checkParts(SoftAssertions softly) throws IOException, InterruptedException {
         byte[] content = new byte[(2 << 20) + 5];
         String path = filer + "/effects/parts";
@@ -128,7 +132,7 @@ final class FilerUploads {
         return http.send(http.request(url).PUT(HttpRequest.BodyPublishers.ofByteArray(content))).status();
     }
 
-    /** The names of all options, for the test that none is missing. */
+    /** Returns the names of all options, for the completeness test. */
     static List<String> names() {
         Stream<String> inTable = FilerEffects.table("", "").stream().map(FilerEffects::name);
         return Stream.concat(inTable, FilerEffects.ELSEWHERE.keySet().stream()).toList();

@@ -9,21 +9,21 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** Somebody who works in a directory of a filer and knows what must be in it. For one thread at a time. */
+/** A simulated user who works in one filer directory and tracks its expected contents. Not thread-safe. */
 final class FilerUser {
     private static final int DIRECTORIES = 3;
     private static final int FILES = 6;
     private static final int SMALL = 2_000;
-    /** More than a chunk, with the chunk size that {@link FilerTree#put} asks for. */
+    /** Larger than one chunk at the chunk size that {@link FilerTree#put} requests. */
     private static final int LARGE = 2_500_000;
 
     private final FilerTree tree;
     private final String home;
     private final SplittableRandom random;
     private final String[] directories = new String[DIRECTORIES];
-    /** The contents of all files by path. */
+    /** Expected contents of all files, keyed by path. */
     private Map<String, String> files = new TreeMap<>();
-    /** The same after the operation that is under way. */
+    /** Expected contents once the in-flight operation completes. */
     private Map<String, String> next = files;
     private int number;
 
@@ -34,7 +34,11 @@ final class FilerUser {
         for (int i = 0; i < DIRECTORIES; i++) directories[i] = home + "/d" + i;
     }
 
-    /** Does something. @return false if the server is away, so that nobody knows whether it is done */
+    /**
+     * Performs a random operation.
+     *
+     * @return false if the server is down, in which case the outcome is unknown
+     */
     boolean operates() throws InterruptedException {
         int directory = random.nextInt(DIRECTORIES);
         String path = directories[directory] + "/f" + random.nextInt(FILES);
@@ -70,14 +74,15 @@ final class FilerUser {
         String to = home + "/moved-" + ++number;
         next.clear();
         files.forEach((path, content) -> next.put(path.startsWith(from + "/") ? to + path.substring(from.length()) : path, content));
-        // Known before the answer, so that the next operations use the name that is true after a crash; missing directories are made.
+        // Update before the response, so that later operations use a name that is valid after a crash; missing
+        // directories are created.
         directories[directory] = to;
         if (!tree.move(from, to)) throw new AssertionError("failed to rename " + from + " to " + to);
     }
 
-    /** Fails unless the directory is as before or after the last operation. */
+    /** Fails unless the directory matches the state before or after the last operation. */
     void findsItsFiles() throws InterruptedException {
-        // After a start, a volume server may not be known for a moment. That is an error, and no missing file.
+        // Right after a restart, a volume server may not be registered yet. That causes an error, not a missing file.
         Map<String, String> found = Await.value("all files in " + home + " are readable", Await.LONGEST, () -> Optional.of(tree.all(home)));
         found.values().removeIf(String::isEmpty);
         if (!found.equals(files)) {

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs the three commands of the documentation at the same time in a fresh clone: one builds, the others wait, and then
- * they form a cluster. Builds everything, so it runs by its own command:
- * {@code mvn -pl :kelp-system-tests -am test -Dsystem.excluded=none -Dgroups=heavy -Dsurefire.failIfNoSpecifiedTests=false}.
+ * Runs the three commands from the documentation concurrently in a fresh clone: one builds while the others wait, and
+ * then they form a cluster. This builds everything, so it is run separately: {@code mvn -pl :kelp-system-tests -am test
+ * -Dsystem.excluded=none -Dgroups=heavy -Dsurefire.failIfNoSpecifiedTests=false}.
  */
 @Tag("heavy")
 @ExtendWith(TestDirectories.class)
@@ -61,7 +61,7 @@ class FreshCloneTest {
         }
     }
 
-    /** The first request after the port is open must get an id for a replicated file. */
+    /** The first request after the port opens must be assigned an id for a replicated file. */
     private static void threeServersAnswerTheirFirstRequest(Path clone) throws InterruptedException {
         List<PortPair> masters = Stream.generate(PortPair::reserve).limit(TERMINALS).toList();
         List<PortPair> volumes = Stream.generate(PortPair::reserve).limit(TERMINALS).toList();

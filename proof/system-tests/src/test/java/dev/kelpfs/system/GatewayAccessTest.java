@@ -90,7 +90,9 @@ class GatewayAccessTest {
         assertThat(HTTP.get(server.filer() + "/home/a/upload").body()).containsExactly(7);
     }
 
-    /** Users of the S3 gateway: one that may only read, one with a part of a bucket, and one with a policy that denies a part. */
+    /**
+     * Covers three S3 users: one that is read-only, one restricted to a prefix, and one whose policy denies a prefix.
+     */
     @Test
     void usersOfBucketsHaveTheirRightsHereToo() throws Exception {
         List<String> names = List.of("team/a", "other/a", "secret/a");
@@ -121,7 +123,7 @@ class GatewayAccessTest {
         }
     }
 
-    /** To make a bucket takes more than to write, also if it comes from elsewhere. */
+    /** Creating a bucket requires more than write permission, even when it is done by a move or copy. */
     @Test
     void whoOnlyWritesMakesNoBucket() throws Exception {
         assertThat(HTTP.postForm(server.filer() + "/buckets/drafts/one/a", "a", "text/plain", new byte[1]).status()).isEqualTo(201);
@@ -143,7 +145,7 @@ class GatewayAccessTest {
         }
     }
 
-    /** Something that the server may refuse. */
+    /** A request that the server may deny. */
     @FunctionalInterface
     private interface Request {
         void send() throws IOException;

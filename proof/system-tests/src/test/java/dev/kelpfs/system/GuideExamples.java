@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Takes examples out of the documentation, so that they can be run as a reader would. */
+/** Extracts examples from the documentation so that they can be run as a reader would. */
 final class GuideExamples {
     static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w+)\\n(.*?)^```$");
 
     private GuideExamples() {}
 
-    /** The blocks of a page in one language. */
+    /** Returns a page's code blocks in the given language. */
     static List<String> blocks(String page, String language) throws IOException {
         List<String> blocks = new ArrayList<>();
         Matcher block = BLOCK.matcher(Files.readString(ROOT.resolve(page)));
@@ -29,9 +29,9 @@ final class GuideExamples {
     }
 
     /**
-     * The first line of a page that begins so, as a reader would type it.
+     * Returns the first line of a page that starts with the given prefix.
      *
-     * @param replacements pairs of a text, such as an address, and what this reader has instead
+     * @param replacements pairs of a text to replace, such as an address, and its replacement
      */
     static String line(String page, String start, String... replacements) throws IOException {
         String line = Files.readAllLines(ROOT.resolve(page)).stream().map(String::strip).filter(each -> each.startsWith(start)).findFirst()
@@ -43,15 +43,19 @@ final class GuideExamples {
         return line;
     }
 
-    /** The same for a command {@code weed …}. @return its arguments */
+    /**
+     * Like {@link #line}, but for a {@code weed …} command.
+     *
+     * @return the command's arguments
+     */
     static String[] arguments(String page, String start, String... replacements) throws IOException {
         return line(page, "weed " + start, replacements).substring("weed ".length()).split(" ");
     }
 
     /**
-     * Compiles for the oldest Java that the client libraries run on.
+     * Compiles a program for the oldest Java version that the client libraries support.
      *
-     * @param program a class of this name, which nothing but the class path is needed for
+     * @param program the source of a class with the given name, which depends only on the class path
      * @return the command that runs it
      */
     static List<String> compile(TestDirectory directory, String name, String program) throws IOException, InterruptedException {

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/** A simple HTTP client for files, also for machines of a {@link SimulatedNetwork}. Safe for many threads. */
+/** A simple HTTP client for files, which can also reach the machines of a {@link SimulatedNetwork}. Thread-safe. */
 final class HttpFiles implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration ASSIGN_LIMIT = Await.LONGEST;
@@ -27,7 +27,11 @@ final class HttpFiles implements AutoCloseable {
         this(TIMEOUT);
     }
 
-    /** @param timeout timeout of a request; needed because a paused process accepts connections but does not respond */
+    /**
+     * Creates a client.
+     *
+     * @param timeout the request timeout; needed because a paused process accepts connections but does not respond
+     */
     HttpFiles(Duration timeout) {
         this.timeout = timeout;
         http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout).build();
@@ -72,17 +76,21 @@ final class HttpFiles implements AutoCloseable {
         return HttpRequest.newBuilder(URI.create("http://" + SimulatedNetwork.reach(url))).timeout(timeout);
     }
 
-    /** Assigns a file id; retries after 503 and while the master is not up. */
+    /** Assigns a file id, retrying on 503 and while the master is down. */
     Place assign(String master) throws InterruptedException {
         return Await.value("a file id is assigned by " + master, ASSIGN_LIMIT, () -> tryAssign(master));
     }
 
-    /** Tries once. @return empty for 503 */
+    /**
+     * Makes a single attempt to assign a file id.
+     *
+     * @return empty on 503
+     */
     Optional<Place> tryAssign(String master) throws IOException, InterruptedException {
         return tryAssign(master, "");
     }
 
-    /** The same with a query, its question mark included. */
+    /** Like {@link #tryAssign(String)}, but with a query string, including its question mark. */
     Optional<Place> tryAssign(String master, String query) throws IOException, InterruptedException {
         FullResponse answer = get(master + "/dir/assign" + query);
         if (answer.status() == 503) return Optional.empty();

@@ -18,7 +18,9 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs all examples of the HTTP references in one shell, and compares the output with that in the document. */
+/**
+ * Runs all examples from the HTTP reference pages in one shell, and compares their output with the documented output.
+ */
 @ExtendWith(TestDirectories.class)
 class HttpReferenceTest {
     private static final Path PAGES = Path.of("..", "..", "docs");
@@ -26,7 +28,11 @@ class HttpReferenceTest {
     private static final String MARK = "\u0001example ";
     private static final int LIMIT_SECONDS = 300;
 
-    /** @param expected expected output; {@code …} matches anything within a line */
+    /**
+     * An example from a page.
+     *
+     * @param expected the expected output; {@code …} matches anything within a line
+     */
     private record Example(int line, String command, String expected) {}
 
     @Test
@@ -101,13 +107,13 @@ class HttpReferenceTest {
         return examples;
     }
 
-    /** The pages have the addresses of {@code weed mini}. */
+    /** Replaces the {@code weed mini} addresses used in the pages with those of the test server. */
     private static String here(String command, WeedServer server) {
         return command.replace("localhost:9333", server.master()).replace("localhost:9340", server.volume())
                 .replace("localhost:8888", server.filer());
     }
 
-    /** The output of each example. */
+    /** Runs the examples and returns the output of each. */
     private static List<String> run(List<Example> examples, TestDirectory directory, WeedServer server)
             throws IOException, InterruptedException {
         StringBuilder script = new StringBuilder("curl() { command curl --no-progress-meter --max-time 30 \"$@\"; }\n");
@@ -128,7 +134,7 @@ class HttpReferenceTest {
         return printed.subList(1, printed.size());
     }
 
-    /** An example's last line may lack its end, as curl prints what came. */
+    /** Builds a pattern that allows a missing final newline, because curl prints the body as received. */
     private static String pattern(String expected) {
         StringBuilder pattern = new StringBuilder();
         for (String part : expected.strip().split("…", -1)) {

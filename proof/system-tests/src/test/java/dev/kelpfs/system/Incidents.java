@@ -13,7 +13,10 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What happens to clusters over the years, by accident or by their operators. At most one disk is away at a time. */
+/**
+ * Simulates the accidents and operator actions that clusters experience over the years. At most one disk is missing at
+ * a time.
+ */
 final class Incidents {
     private final OperatedCluster cluster;
     private final SplittableRandom random;
@@ -29,7 +32,7 @@ final class Incidents {
         this.random = random;
     }
 
-    /** Whether the data of some files can be missing. */
+    /** Returns whether a disk is missing, in which case some file data may be unavailable. */
     boolean isDiskMissing() {
         return missingDisk != null;
     }
@@ -58,14 +61,14 @@ final class Incidents {
             case DISKS_FULL -> {
                 server.stop();
                 server.start("-minFreeSpace=100");
-                // A while later there is room again.
+                // Space becomes available again a little later.
                 succeeds("volume.list");
                 server.stop();
                 server.start();
             }
             case SERVER_EMPTIED -> empty(server);
             case MASTER_DIRECTORY_LOST -> {
-                // It is the master that remembers what a missing disk had.
+                // Only the master records which volumes a missing disk held.
                 returnDisk();
                 cluster.killMaster();
                 OperatedCluster.delete(cluster.outside("mdir"));
@@ -97,13 +100,14 @@ final class Incidents {
         server.start();
     }
 
-    /** Mounts the missing disk again, if there is one. */
+    /** Remounts the missing disk, if any. */
     void returnDisk() throws Exception {
         Path disk = missingDisk;
         if (disk == null) return;
         Server server = cluster.servers().stream().filter(each -> each.disks().contains(disk)).findAny().orElseThrow();
         server.stop();
-        // What was stored meanwhile is on the directory below the mount point. An operator copies it.
+        // Data written in the meantime is in the directory hidden by the mount point. Copy it over, as an operator
+        // would.
         Path below = cluster.outside("below");
         Files.move(disk, below);
         Files.move(cluster.outside("unmounted"), disk);
@@ -132,7 +136,7 @@ final class Incidents {
         server.start();
     }
 
-    /** From one server to the next one that does not have it. */
+    /** Moves a volume's files by hand to the next server, choosing a volume that it does not have. */
     private void moveVolume(Server from) throws Exception {
         returnDisk();
         Server to = cluster.servers().get((cluster.servers().indexOf(from) + 1) % cluster.servers().size());

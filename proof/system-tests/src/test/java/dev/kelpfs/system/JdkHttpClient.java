@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** The HTTP client of the JDK with default settings: it offers an upgrade to HTTP/2 on every new connection. */
+/** The JDK HTTP client with default settings, which offers an HTTP/2 upgrade on every new connection. */
 final class JdkHttpClient implements RealClient {
     private static final int LARGE = 5_000_000;
 

@@ -11,7 +11,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Acknowledged files and deletions survive a kill. To run more than three rounds: {@code -Dkelp.killRounds=50}. */
+/**
+ * Checks that acknowledged writes and deletes survive a kill. Use {@code -Dkelp.killRounds=50} to run more than three
+ * rounds.
+ */
 @ExtendWith(TestDirectories.class)
 class KillTest {
     private static final int ROUNDS = Integer.getInteger("kelp.killRounds", 3);

@@ -11,21 +11,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the expected content of all files. Each file belongs to one client, which has at most one pending change:
- * until that is acknowledged, both the old and the new state are correct; after that only the new one. Once a read has
- * shown one of them, it must not change.
+ * Records the expected content of all files. Each file belongs to one client, which has at most one pending change.
+ * Until that change is acknowledged, both the old and the new state are valid; afterwards only the new one is. Once a
+ * read has returned either state, it must not change.
  */
 final class Ledger {
     private final ConcurrentHashMap<String, Entry> entries = new ConcurrentHashMap<>();
 
-    /** Content that is generated from a seed. */
+    /** Content generated from a seed. */
     record Content(Seed seed, int length) {
         byte[] bytes() {
             return seed.bytes(length);
         }
     }
 
-    /** One file. Used by its client, and after all clients have ended, by the checker. */
+    /** The state of one file. Accessed by its client, and by the checker once all clients have finished. */
     static final class Entry {
         private final HttpFiles.Place place;
         private Optional<Content> certain = Optional.empty();
@@ -39,12 +39,12 @@ final class Ledger {
             return place;
         }
 
-        /** Must be called before the request is sent. */
+        /** Records a pending change. Must be called before the request is sent. */
         void begin(Optional<Content> after) {
             underWay = after;
         }
 
-        /** Must be called after the response. */
+        /** Marks the pending change as acknowledged. Must be called after the response is received. */
         void acknowledge() {
             if (underWay == null) throw new IllegalStateException("no pending change for " + place);
             certain = underWay;
@@ -55,7 +55,11 @@ final class Ledger {
             return underWay == null && certain.isPresent();
         }
 
-        /** Checks a response, and records which state it showed. @return the violation, if any */
+        /**
+         * Checks a response and records which state it returned.
+         *
+         * @return the violation, if any
+         */
         Optional<String> check(FullResponse read) {
             List<Optional<Content>> right = new ArrayList<>(List.of(certain));
             if (underWay != null) right.add(underWay);
@@ -73,11 +77,15 @@ final class Ledger {
         }
     }
 
-    /** Opens the entry of a new id. @throws AssertionError if the id was assigned before */
+    /**
+     * Creates the entry for a new id.
+     *
+     * @throws AssertionError if the id was already assigned
+     */
     Entry open(HttpFiles.Place place) {
         FileId id = place.id();
         Entry entry = new Entry(place);
-        // Only volume and key count, because keys must be unique whatever the cookie.
+        // Compare only volume and key, because keys must be unique regardless of the cookie.
         if (entries.putIfAbsent(id.volume() + "," + id.key(), entry) != null) {
             throw new AssertionError("id " + id + " was assigned twice");
         }

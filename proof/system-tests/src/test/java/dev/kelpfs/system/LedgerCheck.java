@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Reads all files of a ledger and compares their content. */
+/** Reads all files in a ledger and verifies their content. */
 final class LedgerCheck {
     private static final int READERS = 12;
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests the checks that other tests use. */
+/** Tests the ledger checks that other tests rely on. */
 class LedgerTest {
     private static final Ledger.Content OLD = new Ledger.Content(new Seed(1), 10);
     private static final Ledger.Content NEW = new Ledger.Content(new Seed(2), 10);

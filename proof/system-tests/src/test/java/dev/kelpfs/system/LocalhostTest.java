@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs the three commands of the documentation, apart from the ports, where {@code localhost} is only {@code ::1}, and
- * where it is both addresses in different orders.
+ * Runs the three commands from the documentation, with different ports, on hosts where {@code localhost} resolves only
+ * to {@code ::1}, or to both addresses in different orders.
  */
 @ExtendWith(TestDirectories.class)
 class LocalhostTest {
@@ -77,7 +77,7 @@ class LocalhostTest {
                 assertThat(http.post(file, "text/plain", content).status()).isEqualTo(201);
                 assertThat(http.get(file).body()).isEqualTo(content);
                 for (PortPair any : masters) {
-                    // The leader may change while all start; then there is no answer for a moment.
+                    // The leader may change during startup, so lookups can fail briefly.
                     String lookup = LOOPBACK + any.http() + "/dir/lookup?volumeId=" + place.id().volume();
                     Await.until(lookup + " returns " + place.url(), MasterCluster.LIMIT,
                             () -> http.get(lookup).text().contains(place.url()));

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One machine of a {@link SimulatedNetwork} with one server, which can be killed and restarted; it keeps its name,
- * ports and directory.
+ * A machine in a {@link SimulatedNetwork} that runs one server. The server can be killed and restarted, and keeps its
+ * name, ports and directory.
  */
 final class Machine implements AutoCloseable {
     private static final String JAVA_OPTIONS = "KELP_JAVA_OPTS";
@@ -38,17 +38,21 @@ final class Machine implements AutoCloseable {
         return number;
     }
 
-    /** Host name and HTTP port of its server. */
+    /** Returns the server's host name and HTTP port. */
     String address() {
         return SimulatedNetwork.name(number) + ":" + ports.http();
     }
 
-    /** Data directory of its server. */
+    /** Returns the server's data directory. */
     Path data() {
         return directory.resolve(SimulatedNetwork.name(number));
     }
 
-    /** Starts its server; returns at once. @param command and flags, without name, port */
+    /**
+     * Starts the server without waiting.
+     *
+     * @param command the subcommand; the host name and port flags are added automatically
+     */
     void run(String command, String... flags) {
         List<String> arguments = new ArrayList<>(List.of(command, "-ip=" + SimulatedNetwork.name(number), "-port=" + ports.http()));
         arguments.addAll(List.of(flags));
@@ -62,12 +66,16 @@ final class Machine implements AutoCloseable {
         network.listening(number, false);
     }
 
-    /** SIGTERM; returns at once. */
+    /** Sends SIGTERM without waiting. */
     void askToStop() {
         process().signal(Signal.TERM);
     }
 
-    /** Waits for the end of a server that was asked to stop. @return its exit code */
+    /**
+     * Waits for a stopping server to exit.
+     *
+     * @return its exit code
+     */
     int awaitExit() throws InterruptedException {
         int code = process().awaitExit(SpreadCluster.LIMIT);
         network.listening(number, false);
@@ -82,7 +90,7 @@ final class Machine implements AutoCloseable {
         process().signal(Signal.CONT);
     }
 
-    /** Deletes the data of its stopped server. */
+    /** Deletes the data of the stopped server. */
     void wipe() throws IOException {
         try (Stream<Path> files = Files.walk(data())) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.delete(file);

@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Three masters and three volume servers on one machine: three {@code weed server} with the same list of masters. More
- * masters can be added.
+ * Three masters and three volume servers on one machine, run as three {@code weed server} processes with the same peer
+ * list. More masters can be added.
  */
 final class MasterCluster implements AutoCloseable {
     static final Duration LIMIT = Await.LONGEST;
     private static final int FOUNDERS = 3;
-    /** Large, because clients create many collections, and a server may have to replace another one. */
+    /** Large, because clients create many collections and a server may have to take over from another. */
     private static final int MAX_VOLUMES = 1000;
 
     private final TestDirectory directory;
@@ -38,7 +38,11 @@ final class MasterCluster implements AutoCloseable {
         this(directory, http, 0);
     }
 
-    /** @param preStopSeconds how long volume servers continue after SIGTERM */
+    /**
+     * Creates a cluster.
+     *
+     * @param preStopSeconds how long volume servers keep serving after SIGTERM
+     */
     MasterCluster(TestDirectory directory, HttpFiles http, int preStopSeconds) {
         this.preStopSeconds = preStopSeconds;
         this.directory = directory;
@@ -50,7 +54,7 @@ final class MasterCluster implements AutoCloseable {
         }
     }
 
-    /** Starts one; returns at once. */
+    /** Starts one server without waiting. */
     void start(int index) {
         String peers = masterPorts.stream().limit(FOUNDERS).map(ports -> "localhost:" + ports.http()).collect(Collectors.joining(","));
         processes.set(index, Optional.of(ManagedProcess.start(WeedLauncher.plan("server" + index, directory.path(), List.of(
@@ -67,12 +71,12 @@ final class MasterCluster implements AutoCloseable {
         return processes.get(index).orElseThrow();
     }
 
-    /** Host and port of a master. */
+    /** Returns a master's host and port. */
     String master(int index) {
         return "localhost:" + masterPorts.get(index).http();
     }
 
-    /** Host and port of all masters. For any thread. */
+    /** Returns the host and port of every master. Thread-safe. */
     List<String> masters() {
         return masterPorts.stream().map(ports -> "localhost:" + ports.http()).toList();
     }
@@ -81,12 +85,15 @@ final class MasterCluster implements AutoCloseable {
         return "localhost:" + volumePorts.get(index).http();
     }
 
-    /** Number of masters. */
+    /** Returns the number of masters. */
     int size() {
         return masterPorts.size();
     }
 
-    /** Starts another master with an empty directory and the first one in {@code -peers}; returns its index at once. */
+    /**
+     * Starts an additional master with an empty directory and the first master in {@code -peers}, and returns its index
+     * without waiting.
+     */
     int startAnother() {
         int index = masterPorts.size();
         masterPorts.add(PortPair.reserve());
@@ -96,7 +103,7 @@ final class MasterCluster implements AutoCloseable {
         return index;
     }
 
-    /** Deletes the state of a stopped master, but not the volumes beside it. */
+    /** Deletes a stopped master's state, but not the volumes stored next to it. */
     void wipe(int index) throws IOException {
         Path state = directory.resolve(index + "/m" + masterPorts.get(index).http());
         try (Stream<Path> files = Files.walk(state)) {
@@ -104,7 +111,7 @@ final class MasterCluster implements AutoCloseable {
         }
     }
 
-    /** The master that reports to be the leader; empty if none does. */
+    /** Returns the master that reports itself as leader, or empty if there is none. */
     Optional<Integer> leader() throws InterruptedException {
         for (int i = 0; i < size(); i++) {
             try {

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** {@code weed master.follower} beside three masters, one of which is killed. */
+/** Tests {@code weed master.follower} alongside three masters, one of which is killed. */
 @ExtendWith(TestDirectories.class)
 class MasterFollowerTest {
     @Test

@@ -6,7 +6,7 @@ import dev.kelpfs.testkit.Await;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Masters that lose their directories or are replaced by others. Each method restores the cluster. */
+/** Faults in which masters lose their directories or are replaced. Each method restores the cluster. */
 final class MemberFaults {
     private final SpreadCluster cluster;
     private final HttpFiles http;
@@ -20,7 +20,7 @@ final class MemberFaults {
         this.random = random;
     }
 
-    /** Each master loses its directory, including the leader; it rejoins and votes again. */
+    /** A random master, possibly the leader, loses its directory, then rejoins and votes again. */
     void directoryLost() throws Exception {
         List<Machine> masters = cluster.masters();
         Machine wiped = masters.get(random.nextInt(masters.size()));
@@ -37,7 +37,7 @@ final class MemberFaults {
         cluster.awaitWhole();
     }
 
-    /** One master is wiped while another is down: nothing is assigned until the second is up again. */
+    /** One master is wiped while another is down; nothing is assigned until the latter is back. */
     void wipedWhileAnotherIsDown() throws Exception {
         Machine left = cluster.awaitLeader();
         Machine wiped = cluster.others(left).getFirst();
@@ -67,7 +67,7 @@ final class MemberFaults {
         assertThat(answer.json().path("error").asString("")).as("error message").isNotEmpty();
     }
 
-    /** Two masters are added and all old ones removed, including the leader; then a third one is added. */
+    /** Adds two masters, removes all the old ones including the leader, and then adds a third. */
     void allReplaced() throws Exception {
         List<Machine> old = cluster.masters();
         Machine fourth = add();
@@ -81,7 +81,7 @@ final class MemberFaults {
         add();
         cluster.awaitWhole();
 
-        // A volume server whose configured masters are all gone finds the cluster through its stored list.
+        // A volume server whose configured masters are all gone finds the cluster through its saved master list.
         Machine server = cluster.volumeServers().getFirst();
         server.askToStop();
         server.awaitExit();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
-/** Masters lose their directories, are added and removed, while clients write. All tests share one cluster and run in order. */
+/** Wipes, adds and removes masters while clients write. All tests share one cluster and run in order. */
 @Tag("heavy")
 @ExtendWith(TestDirectories.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

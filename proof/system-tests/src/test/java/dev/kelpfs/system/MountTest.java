@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Programs that know only files, on a filer that the kernel of this machine mounts. */
+/** Runs ordinary applications on a filer mounted through the local kernel. */
 @ExtendWith(TestDirectories.class)
 class MountTest {
     private static final String SOURCES = """
@@ -23,7 +23,9 @@ class MountTest {
             git add -A && git -c user.name=test -c user.email=test@localhost commit -qm first
             """;
 
-    /** Changes a file again and again while another process uses it. What was closed is what the next look at the file must show. */
+    /**
+     * Modifies a file repeatedly while another process uses it. After each close, the next access must see the change.
+     */
     private static final String RACES = """
             sub size { open(my $in, '<', $_[0]) or die "$_[0]: $!"; my $size = -s $in; close $in; return $size; }
             sub content { open(my $in, '<', $_[0]) or die "$_[0]: $!"; local $/; return length(<$in> // ''); }
@@ -69,7 +71,7 @@ class MountTest {
                 aLockHoldsInBoth(mount);
                 other.process().kill();
             }
-            // The directory of the one that was killed is in the way.
+            // The killed process has left a stale mount point.
             try (MountedDirectory again = MountedDirectory.start("other", directory, server)) {
                 assertThat(again.run("wc -l < log").strip()).isEqualTo("40");
                 again.stop();
@@ -79,8 +81,8 @@ class MountTest {
     }
 
     /**
-     * A shell stands in a directory and has files open while the process of the mount is killed, and goes on with all. It closes one and
-     * cuts it by its name, and deletes the other, whose data goes when it is closed.
+     * A shell has its working directory and open files in the mount when the mount process is killed, and keeps using
+     * them. It closes one file and truncates it by path, and deletes the other, whose data is freed on close.
      */
     @Test
     void aKilledMountComesBack(TestDirectory directory, TestDirectory data) throws Exception {
@@ -117,7 +119,7 @@ class MountTest {
         Await.until("the file's data is freed", Await.LONGEST, () -> http.get(server.volume() + "/" + chunk).status() == 404);
     }
 
-    /** Each mount is told of the names of the other while it looks up and makes names itself. */
+    /** Each mount is notified of the other's entries while it looks up and creates its own. */
     private static void bothFillOneDirectory(MountedDirectory mount) throws Exception {
         mount.run("""
                 mkdir full
@@ -149,7 +151,7 @@ class MountTest {
         assertThat(output).isEqualTo("one\ntwo\nnew\n".repeat(10) + "three\n");
     }
 
-    /** Each reads a number and writes the next one, which fails if both have the lock at the same time. */
+    /** Each mount increments a counter, which loses updates if both hold the lock at the same time. */
     private static void aLockHoldsInBoth(MountedDirectory mount) throws Exception {
         mount.run("""
                 echo 0 > count

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** {@code ./weed mount}: the files of a filer in a directory, which real programs use. */
+/** A filer mounted with {@code ./weed mount}, for use by real applications. */
 final class MountedDirectory implements AutoCloseable {
     private static final int LIMIT_SECONDS = 120;
 
@@ -27,7 +27,7 @@ final class MountedDirectory implements AutoCloseable {
         this.process = process;
     }
 
-    /** What this machine lacks for mounts; empty if it has all. */
+    /** Returns the first missing prerequisite for mounting, or empty if there is none. */
     static Optional<String> missing(String... programs) {
         if (!Files.isWritable(Path.of("/dev/fuse"))) return Optional.of("/dev/fuse");
         for (String program : programs) {
@@ -42,7 +42,7 @@ final class MountedDirectory implements AutoCloseable {
         Path path = directory.resolve(name);
         List<String> arguments = new ArrayList<>(List.of("mount", "-filer=" + server.filer(), "-dir=" + path, "-dirAutoCreate"));
         arguments.addAll(List.of(more));
-        // As on a machine with one processor, where threads that wait for each other are found soon.
+        // Simulate a single CPU, which quickly exposes deadlocks between threads.
         ManagedProcess process = ManagedProcess.start(WeedLauncher.plan(name, directory.path(), arguments).withEnvironment(
                 "KELP_JAVA_OPTS", "-Djdk.virtualThreadScheduler.parallelism=1 -Djdk.virtualThreadScheduler.maxPoolSize=1"));
         process.awaitLine(Pattern.compile("is mounted at"), Await.LONGEST);
@@ -57,10 +57,14 @@ final class MountedDirectory implements AutoCloseable {
         return process;
     }
 
-    /** Runs a line of the shell in the directory. @return its output; it must end well */
+    /**
+     * Runs a shell command in the directory, and fails unless it succeeds.
+     *
+     * @return its output
+     */
     String run(String line) throws IOException, InterruptedException {
         Process shell = new ProcessBuilder("sh", "-ec", line).directory(path.toFile()).redirectErrorStream(true).start();
-        // A mount that does not answer would hold the test for ever.
+        // A hung mount would block the test forever.
         Thread reading = Thread.currentThread();
         boolean[] isLate = {false};
         Thread limit = Thread.ofVirtual().start(() -> {
@@ -81,7 +85,7 @@ final class MountedDirectory implements AutoCloseable {
         return output;
     }
 
-    /** Ends it as an operator does. */
+    /** Stops the mount gracefully, as an operator would. */
     void stop() throws InterruptedException {
         assertThat(process.stop(Await.LONGEST)).isZero();
     }

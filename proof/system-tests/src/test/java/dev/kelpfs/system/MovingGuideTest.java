@@ -29,7 +29,9 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** The steps of {@code docs/moving-from-seaweedfs.md}, run as a reader would, on directories that SeaweedFS left. */
+/**
+ * Runs the steps in {@code docs/moving-from-seaweedfs.md} as a reader would, on data directories written by SeaweedFS.
+ */
 @ExtendWith(TestDirectories.class)
 class MovingGuideTest {
     private static final String PAGE = "docs/moving-from-seaweedfs.md";
@@ -54,7 +56,7 @@ class MovingGuideTest {
         http.close();
     }
 
-    /** Steps 1 and 2. */
+    /** Covers steps 1 and 2. */
     @Test
     void aCopyIsCheckedAndAVolumeBackedUp() throws Exception {
         try (WeedServer server = new WeedServer(directory, http)) {
@@ -69,7 +71,7 @@ class MovingGuideTest {
         }
     }
 
-    /** Steps 3 to 5, and the way back. */
+    /** Covers steps 3 to 5 and the rollback. */
     @Test
     void allServersAreReplacedAndSeaweedFsFindsItsDataAgain() throws Exception {
         Path data = directory.resolve("data");
@@ -127,7 +129,7 @@ class MovingGuideTest {
         return records.toString();
     }
 
-    /** The user of SeaweedFS's gateway may do what he could, and no more. */
+    /** Checks that a user of the SeaweedFS gateway keeps exactly the same permissions. */
     private static void requireUser(String gateway) {
         AwsBasicCredentials key = AwsBasicCredentials.create("AKIAMOVINGKIM0000000", "0123456789".repeat(4));
         try (S3Client client = S3Client.builder().endpointOverride(URI.create("http://" + gateway)).region(Region.US_EAST_1)
@@ -138,7 +140,7 @@ class MovingGuideTest {
         }
     }
 
-    /** A free address on this machine. */
+    /** Reserves a free local address. */
     private String address() {
         ports.add(PortPair.reserve());
         return HOST + ":" + ports.getLast().http();
@@ -162,7 +164,7 @@ class MovingGuideTest {
         server.awaitUntil(url + " is healthy", WeedServer.START_LIMIT, () -> http.get(url).status() == 200);
     }
 
-    /** The arguments of a command {@code ./weed …} of the page. */
+    /** Returns the arguments of a {@code ./weed …} command from the page. */
     private static List<String> arguments(String start, String... replacements) throws IOException {
         return List.of(GuideExamples.line(PAGE, "./weed " + start, replacements).substring("./weed ".length()).split(" "));
     }
@@ -175,7 +177,7 @@ class MovingGuideTest {
         requireSuccess(tryShell(start, masters, replacements));
     }
 
-    /** Runs a line {@code echo … | ./weed shell …} of the page. */
+    /** Runs an {@code echo … | ./weed shell …} line from the page. */
     private EndedTool tryShell(String start, String masters, String... replacements)
             throws IOException, InterruptedException {
         String[] line = GuideExamples.line(PAGE, start, replacements).split(" \\| ./weed ");

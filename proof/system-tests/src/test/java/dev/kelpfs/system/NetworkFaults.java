@@ -7,8 +7,8 @@ import dev.kelpfs.testkit.net.Flow;
 import java.util.List;
 
 /**
- * Network failures between masters. Isolated masters must not assign, the others must continue, and afterwards all must
- * agree again. Volume servers and clients can always reach all masters. Each method restores the cluster.
+ * Network faults between masters. Isolated masters must not assign, the others must continue, and all must agree again
+ * afterwards. Volume servers and clients can always reach every master. Each method restores the cluster.
  */
 final class NetworkFaults {
     private final SpreadCluster cluster;
@@ -21,12 +21,12 @@ final class NetworkFaults {
         this.history = history;
     }
 
-    /** All packets between the leader and the others are lost; connections stay open. */
+    /** Drops all packets between the leader and the other masters; connections stay open. */
     void leaderAlone() throws Exception {
         leaderCutOff(Flow.DROP);
     }
 
-    /** The same, but the packets are delivered after the network was restored. */
+    /** Like {@link #leaderIsolated}, but the packets are delivered once the network heals. */
     void leaderStalled() throws Exception {
         leaderCutOff(Flow.STALL);
     }
@@ -46,7 +46,7 @@ final class NetworkFaults {
         cluster.awaitWhole();
     }
 
-    /** Packets from the leader are lost, but not those to it. */
+    /** Drops packets from the leader, but not packets to it. */
     void leaderIsNotHeard() throws Exception {
         Machine leader = cluster.awaitLeader();
         List<Machine> others = cluster.others(leader);
@@ -54,7 +54,7 @@ final class NetworkFaults {
         anotherLeads(leader, others);
     }
 
-    /** Packets to the leader are lost, but not those from it. */
+    /** Drops packets to the leader, but not packets from it. */
     void leaderDoesNotHear() throws Exception {
         Machine leader = cluster.awaitLeader();
         List<Machine> others = cluster.others(leader);
@@ -62,7 +62,9 @@ final class NetworkFaults {
         anotherLeads(leader, others);
     }
 
-    /** Connections to the leader are reset and refused, as if its process had ended; its own connections stay open. */
+    /**
+     * Resets and refuses connections to the leader, as if its process had exited; its outbound connections stay open.
+     */
     void leaderIsRefused() throws Exception {
         Machine leader = cluster.awaitLeader();
         List<Machine> others = cluster.others(leader);
@@ -88,7 +90,7 @@ final class NetworkFaults {
         cluster.awaitWhole();
     }
 
-    /** A follower is isolated: the others continue, and it still answers lookups. */
+    /** Isolates a follower: the others continue, and it still serves lookups. */
     void followerAlone() throws Exception {
         Machine leader = cluster.awaitLeader();
         Machine alone = cluster.others(leader).getFirst();
@@ -103,7 +105,7 @@ final class NetworkFaults {
         cluster.awaitWhole();
     }
 
-    /** All masters are isolated from each other: none may assign, and all still answer lookups. */
+    /** Isolates all masters from each other: none may assign, and all still serve lookups. */
     void allAlone() throws Exception {
         Machine leader = cluster.awaitLeader();
         List<Machine> others = cluster.others(leader);
@@ -111,7 +113,7 @@ final class NetworkFaults {
         cluster.between(others.getFirst(), List.of(others.getLast()), Flow.DROP, Flow.DROP);
         try {
             for (Machine master : cluster.masters()) {
-                // The leader may assign until its lease ends.
+                // The leader may assign until its lease expires.
                 Await.until(master + " stops assigning", SpreadCluster.LIMIT, () ->
                         http.get(master.address() + "/dir/assign").status() == 503);
                 doesNotAssign(master);

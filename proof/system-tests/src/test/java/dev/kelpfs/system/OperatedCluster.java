@@ -13,7 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Processes and disks of a cluster, in the hands of an operator: a master, a filer and volume servers with two disks each. */
+/**
+ * The processes and disks of a cluster as an operator manages them: a master, a filer, and volume servers with two
+ * disks each.
+ */
 final class OperatedCluster implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
 
@@ -39,12 +42,16 @@ final class OperatedCluster implements AutoCloseable {
             return HOST + ":" + ports.http();
         }
 
-        /** Its data directories. */
+        /** Returns the server's data directories. */
         List<Path> disks() {
             return List.of(directory.resolve(name + "-1"), directory.resolve(name + "-2"));
         }
 
-        /** @param flags beside those for its address and its disks */
+        /**
+         * Starts the server.
+         *
+         * @param flags flags in addition to those for its address and disks
+         */
         void start(String... flags) throws IOException, InterruptedException {
             for (Path disk : disks()) Files.createDirectories(disk);
             List<String> arguments = new ArrayList<>(List.of(
@@ -61,12 +68,12 @@ final class OperatedCluster implements AutoCloseable {
             if (process != null) process.kill();
         }
 
-        /** Ends it as an operator does. */
+        /** Stops the server gracefully, as an operator would. */
         void stop() throws InterruptedException {
             if (process != null) process.stop(VolumeCluster.LIMIT);
         }
 
-        /** From its next start on. */
+        /** Changes the server's address, effective from its next start. */
         void changeAddress() {
             ports.close();
             ports = PortPair.reserve();
@@ -120,12 +127,12 @@ final class OperatedCluster implements AutoCloseable {
         if (filer != null) filer.kill();
     }
 
-    /** Runs commands of the shell, with its lock. */
+    /** Runs shell commands, which may acquire the admin lock. */
     EndedTool shell(String commands) throws IOException, InterruptedException {
         return EndedTool.run(directory, commands, "shell", "-master=" + master());
     }
 
-    /** A free place for what is taken out of the cluster. */
+    /** Returns a path for data that is taken out of the cluster. */
     Path outside(String name) {
         return directory.resolve(name);
     }

@@ -29,19 +29,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Years of a cluster in minutes: disks vanish and come back, addresses change, servers are emptied, the master's directory is lost, while
- * clients write. After each {@link Incident} every acknowledged file can be read, or {@code cluster.check} names the volume that it is on.
- * {@code -Dkelp.incidents=100} lasts longer, with a new seed.
+ * Simulates years of operation in minutes: disks vanish and return, addresses change, servers are evacuated and the
+ * master's directory is lost, all while clients write. After each {@link Incident}, every acknowledged file must be
+ * readable, or {@code cluster.check} must report its volume. Use {@code -Dkelp.incidents=100} for a longer run with a
+ * new seed.
  */
 @ExtendWith(TestDirectories.class)
 class OperationsTest {
     private static final int INCIDENTS = Integer.getInteger("kelp.incidents", 0);
-    /** Has every incident once. */
+    /** Seed for the default run, which has each incident once. */
     private static final Seed SHORT = new Seed(1);
     private static final int FILES = 15;
     private static final int MAX_BYTES = 100_000;
 
-    /** Sizes of the acknowledged files; the seed of a file is the hash of its path. */
+    /** Sizes of the acknowledged files; each file's content is seeded with the hash of its path. */
     private final Map<String, Integer> files = new TreeMap<>();
     private final List<String> deleted = new ArrayList<>();
     private final HttpFiles http = new HttpFiles(Duration.ofSeconds(10));
@@ -80,7 +81,7 @@ class OperationsTest {
         }
     }
 
-    /** Stores files; each is tried until the cluster has it. */
+    /** Stores files, retrying each until it succeeds. */
     private void write(OperatedCluster cluster, SplittableRandom random) throws InterruptedException {
         for (int i = 0; i < FILES; i++) {
             boolean hasCopies = random.nextBoolean();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
-/** Processes are killed, paused, stopped and restarted. Each method restores the cluster. */
+/** Faults in which processes are killed, paused, stopped and restarted. Each method restores the cluster. */
 final class ProcessFaults {
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -38,7 +38,7 @@ final class ProcessFaults {
         cluster.awaitWhole();
     }
 
-    /** Its volumes are unavailable meanwhile, and others are written. */
+    /** The server's volumes are unavailable in the meantime, so writes go to other volumes. */
     void volumeServerKilled() throws Exception {
         Machine server = cluster.volumeServers().get(random.nextInt(cluster.volumeServers().size()));
         server.kill();
@@ -53,7 +53,7 @@ final class ProcessFaults {
         leader.pause();
         long since = System.nanoTime();
         try {
-            // Long enough for all timeouts, so that the others have given it up when it continues.
+            // Pause for longer than every timeout, so that the others consider it dead by the time it resumes.
             do {
                 history.expectMoreWrites("a new leader serves writes while " + leader + " is paused");
             } while (System.nanoTime() - since < PAUSE_NANOS);
@@ -65,7 +65,7 @@ final class ProcessFaults {
         cluster.awaitWhole();
     }
 
-    /** All masters are restarted one after another, the leader last. */
+    /** Restarts all masters one at a time, the leader last. */
     void rollingRestart() throws Exception {
         Machine leader = cluster.awaitLeader();
         List<Machine> order = new ArrayList<>(cluster.others(leader));
@@ -79,7 +79,7 @@ final class ProcessFaults {
         }
     }
 
-    /** All processes are stopped at the same time. */
+    /** Stops all processes at the same time, then restarts them. */
     void allRestarted() throws Exception {
         List<Machine> all = all();
         all.forEach(Machine::askToStop);
@@ -89,7 +89,7 @@ final class ProcessFaults {
         cluster.awaitWhole();
     }
 
-    /** All processes are killed at the same time. */
+    /** Kills all processes at the same time, then restarts them. */
     void allKilled() throws Exception {
         for (Machine machine : all()) machine.kill();
         cluster.startAll();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Every example of {@code docs/programs.md} and the one of the first steps, run as a reader would. */
+/** Runs every example in {@code docs/programs.md}, and the Java example from the first steps, as a reader would. */
 @ExtendWith(TestDirectories.class)
 class ProgramsGuideTest {
     private static final String IMPORTS = """

@@ -224,7 +224,9 @@ class ProtocolSmokeTest {
         return response;
     }
 
-    /** Generates ASCII content, because the shell's output is captured as text. The length must be a multiple of four. */
+    /**
+     * Generates ASCII content, because the shell's output is captured as text. The length must be a multiple of four.
+     */
     private static byte[] randomAscii(long seed, int length) {
         return Base64.getEncoder().encode(new Seed(seed).bytes(length / 4 * 3));
     }

@@ -7,7 +7,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** Sends raw bytes, for invalid requests. */
+/** Sends raw bytes, for testing invalid requests. */
 final class RawHttp implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_ANSWER_BYTES = 64 * 1024;
@@ -36,12 +36,12 @@ final class RawHttp implements AutoCloseable {
         socket.shutdownOutput();
     }
 
-    /** Whether there is unread response data. */
+    /** Returns whether there is unread response data. */
     boolean isAnswered() throws IOException {
         return socket.getInputStream().available() > 0;
     }
 
-    /** The response up to the end of the connection, or its first line if the connection stays open. */
+    /** Returns the first line of the response, or whatever was received before the connection closed. */
     String statusLine() throws IOException {
         InputStream in = socket.getInputStream();
         StringBuilder line = new StringBuilder();

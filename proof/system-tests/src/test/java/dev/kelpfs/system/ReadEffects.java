@@ -4,19 +4,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The options of a read, and how their effect is visible. {@link EffectTest} sends each to a text that its server has
- * compressed.
+ * The options of a read and their observable effects. {@link EffectTest} sends each one for a text file that the server
+ * has compressed.
  *
- * @param name of the parameter or header
- * @param request a query with its question mark, or {@code Header: value}
- * @param status of the answer
- * @param expected a header of the answer and its value; a name alone says that it must be missing
+ * @param name the parameter or header name
+ * @param request a query string including its question mark, or {@code Header: value}
+ * @param status the expected response status
+ * @param expected an expected response header and its value; a name alone means that the header must be absent
  */
 record ReadEffects(String name, String request, int status, String expected) {
     private static final String BEFORE = "Tue, 14 Nov 2023 22:13:19 GMT";
     private static final String SINCE = "Tue, 14 Nov 2023 22:13:20 GMT";
 
-    /** {@code TAG} stands for the tag of the plain file, {@code GZIP} for that of the compressed one. */
+    /**
+     * In this table, {@code TAG} stands for the ETag of the uncompressed file and {@code GZIP} for that of the
+     * compressed one.
+     */
     static final List<ReadEffects> TABLE = List.of(
             new ReadEffects("dl", "?dl=true", 200, "Content-Disposition: attachment; filename=page.txt"),
             new ReadEffects("response-content-type", "?response-content-type=a/b", 200, "Content-Type: a/b"),

@@ -3,7 +3,7 @@ package dev.kelpfs.system;
 import java.util.List;
 import java.util.Optional;
 
-/** A client program, and the operations to test with it. */
+/** A real client and the operations to test with it. */
 interface RealClient {
     /** One operation; the test fails if {@code attempt} throws. */
     record Trial(String what, Attempt attempt) {}
@@ -15,10 +15,10 @@ interface RealClient {
 
     String name();
 
-    /** Why it cannot be tried on this machine, and what to install; empty if it can. */
+    /** Returns why the client cannot run on this machine and what to install, or empty if it can run. */
     Optional<String> missing();
 
-    /** The version that the program reports. */
+    /** Returns the version that the client reports. */
     String version() throws Exception;
 
     List<Trial> trials();

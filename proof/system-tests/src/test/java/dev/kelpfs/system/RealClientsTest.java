@@ -24,8 +24,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Tests existing client programs with a real server. Those that may not be installed, or take long, run only in
- * {@code system-tests/real-clients}, which also shows the table that this test leaves in
+ * Tests real clients against a real server. Clients that may not be installed or are slow run only in
+ * {@code system-tests/real-clients}, which also prints the table that this test writes to
  * {@code target/real-clients.txt}.
  */
 @ExtendWith(TestDirectories.class)

@@ -15,7 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A program that a filer tells its changes to. It refuses every third request, as if it were overloaded, and always fails at one path.
+ * A webhook receiver for filer change notifications. It rejects every third request as if overloaded, and always fails
+ * for one path.
  */
 final class Receiver implements AutoCloseable {
     static final String UNBEARABLE = "/told/unbearable";
@@ -38,7 +39,7 @@ final class Receiver implements AutoCloseable {
         server.start();
     }
 
-    /** Writes the configuration for a server that will be started in this directory. */
+    /** Writes the webhook configuration for a server that will be started in this directory. */
     void tellIn(TestDirectory directory) throws IOException {
         tell(directory, server.getAddress().getPort());
     }

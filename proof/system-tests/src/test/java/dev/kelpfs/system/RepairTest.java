@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Three volume servers, two copies of every file, and servers that are killed for good. */
+/** Tests repair with three volume servers, two replicas of every file, and servers that are killed permanently. */
 @ExtendWith(TestDirectories.class)
 class RepairTest {
     private static final int FILES = 60;
@@ -33,14 +33,15 @@ class RepairTest {
         cluster.startMaster("-defaultReplication=001", "-repairAfter=0");
         for (String name : List.of("one", "two", "three")) cluster.startServer(name, "r1");
         HttpFiles.Place first = http.assign(cluster.master());
-        // A new cluster has one volume for a moment.
+        // A new cluster briefly has only one volume.
         Await.until("several volumes exist", VolumeCluster.LIMIT,
                 () -> !http.assign(cluster.master()).id().volume().equals(first.id().volume()));
         Seed seed = new Seed(20);
         for (int i = 0; i < FILES; i++) {
             HttpFiles.Place file = http.assign(cluster.master());
             byte[] content = seed.bytes(100 + 997 * i);
-            // The first try may have reached one of the copies: then the next one finds nothing to change there, and says 204.
+            // If the first attempt reached one of the replicas, the retry finds the file unchanged there and returns
+            // 204.
             Await.until("a file is stored", VolumeCluster.LIMIT,
                     () -> http.post(file.url() + "/" + file.id(), "a/b", content).status() / 100 == 2);
             files.put(file, content);

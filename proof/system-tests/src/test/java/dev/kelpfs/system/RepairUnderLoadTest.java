@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Copies on servers and in racks while clients write: a server is killed, and the master restores its copies without being asked. */
+/**
+ * Tests replicas across servers and racks while clients write: a server is killed, and the master restores its replicas
+ * automatically.
+ */
 @EnabledIfSystemProperty(named = "kelp.repair.load", matches = "true", disabledReason = "takes minutes; see CONTRIBUTING.md for the command")
 @ExtendWith(TestDirectories.class)
 class RepairUnderLoadTest {
@@ -30,7 +33,7 @@ class RepairUnderLoadTest {
             cluster.startMaster("-repairAfter=2s");
             for (String name : List.of("one", "two", "three")) cluster.startServer(name, "r1");
             cluster.startServer("four", "r2");
-            // A new cluster has one volume for a moment, which is not on every server.
+            // A new cluster briefly has only one volume, which is not on every server.
             HttpFiles.Place place = Await.value("a file id is assigned", VolumeCluster.LIMIT, () -> cluster.tryAssign("001"));
             VolumeCluster.Server dead = cluster.at(place.url());
             ReplicatedLoad load = new ReplicatedLoad(cluster, http, List.of("001", "010"));
@@ -67,7 +70,11 @@ class RepairUnderLoadTest {
         return load.contents().keySet().stream().map(file -> file.id().volume().toString()).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** @param without servers that have none of the copies */
+    /**
+     * Waits until every volume has two identical replicas.
+     *
+     * @param without servers that must not hold any of them
+     */
     private static void awaitTwoEqualCopies(VolumeCluster cluster, ReplicatedLoad load, Set<String> without) throws InterruptedException {
         for (String volume : volumes(load)) {
             Await.until("volume " + volume + " has two identical replicas", VolumeCluster.LIMIT, () -> {

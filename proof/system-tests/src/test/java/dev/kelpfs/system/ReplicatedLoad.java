@@ -13,7 +13,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Clients that write, overwrite and delete replicated files, and retry at any replica until each operation is acknowledged. */
+/**
+ * Clients that write, overwrite and delete replicated files, retrying on any replica until each operation is
+ * acknowledged.
+ */
 final class ReplicatedLoad {
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int MAX_TRIES = 600;
@@ -45,7 +48,7 @@ final class ReplicatedLoad {
         return acknowledged.get();
     }
 
-    /** Requests that had to be repeated. */
+    /** Returns the number of requests that had to be retried. */
     long failures() {
         return failures.get();
     }
@@ -54,7 +57,7 @@ final class ReplicatedLoad {
         return List.copyOf(errors);
     }
 
-    /** The expected content of all files; empty for deleted ones. Call it after {@link #finish}. */
+    /** Returns the expected content of all files, which is empty for deleted ones. Call this after {@link #finish}. */
     Map<HttpFiles.Place, Optional<byte[]>> contents() {
         return contents;
     }
@@ -135,7 +138,7 @@ final class ReplicatedLoad {
                     return;
                 }
             } catch (IOException unreachable) {
-                // The server was killed; it comes back.
+                // The server was killed and will be restarted.
             }
             failures.incrementAndGet();
             Thread.sleep(PAUSE);

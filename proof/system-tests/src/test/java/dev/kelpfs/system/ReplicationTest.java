@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Replicated files on three volume servers in two racks, while servers are killed, paused and restarted. */
+/** Tests replicated files on three volume servers in two racks while servers are killed, paused and restarted. */
 class ReplicationTest {
     private static final HttpFiles HTTP = new HttpFiles();
     private static final TestDirectory DIRECTORY = TestDirectory.create("replication");

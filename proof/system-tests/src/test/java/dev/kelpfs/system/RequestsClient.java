@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Python with requests; what it does is in {@code with_requests.py}. */
+/** The Python requests library; the operations are in {@code with_requests.py}. */
 final class RequestsClient implements RealClient {
     private static final String SCRIPT = "with_requests.py";
     private static final Map<String, String> TRIALS = new TreeMap<>(Map.of(
@@ -52,7 +52,7 @@ final class RequestsClient implements RealClient {
         site.run(python().orElseThrow(), script.toString(), trial, site.place(), site.master(), site.file(500_000).toString());
     }
 
-    /** The first one that has the library. */
+    /** Returns the first Python interpreter that has the library. */
     private static Optional<String> python() {
         return List.of("python3", "/usr/bin/python3").stream()
                 .filter(one -> one.startsWith("/") ? Files.isExecutable(Path.of(one)) : ClientSite.program(one).isPresent())

@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Orderly stops and pauses. */
+/** Tests graceful stops and pauses. */
 @ExtendWith(TestDirectories.class)
 class RestartTest {
     @Test

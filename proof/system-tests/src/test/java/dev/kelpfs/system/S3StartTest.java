@@ -30,17 +30,17 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.QueueConfiguration;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** The commands that start S3 gateways print settings with which clients work, also after a crash. */
+/** Checks that the commands that start S3 gateways print working client settings, including after a crash. */
 @ExtendWith(TestDirectories.class)
 class S3StartTest {
     private static final String KEY_ID = "AWS_ACCESS_KEY_ID";
     private static final String SECRET = "AWS_SECRET_ACCESS_KEY";
     private static final String ENDPOINT = "AWS_ENDPOINT_URL";
     private static final int SERVERS = 3;
-    /** Flags for the ports of one server; the first is that of its master. */
+    /** Port flags for one server; the first is the master's. */
     private static final List<String> PORTS = List.of("-master.port=", "-volume.port=", "-filer.port=", "-s3.port=");
 
-    /** Events wait for their receiver, also while the server is killed. */
+    /** Also checks that events are retained until the receiver accepts them, even if the server is killed. */
     @Test
     void thePrintedKeyWorks(TestDirectory directory) throws Exception {
         try (HttpFiles http = new HttpFiles(); PortPair filer = PortPair.reserve(); PortPair s3 = PortPair.reserve();
@@ -75,7 +75,7 @@ class S3StartTest {
         }
     }
 
-    /** The first command of {@code docs/failover.md}, with all three on this machine. */
+    /** Runs the first command from {@code docs/failover.md}, with all three servers on this machine. */
     @Test
     void threeServersHaveTheSameBucketsAndOutliveOneOfThem(TestDirectory directory) throws Exception {
         List<PortPair> ports = new ArrayList<>();
@@ -110,7 +110,7 @@ class S3StartTest {
     private static ManagedProcess startOneOfThree(TestDirectory directory, List<PortPair> ports, int number) throws Exception {
         String masters = IntStream.range(0, SERVERS).mapToObj(i -> "127.0.0.1:" + ports.get(i * PORTS.size()).http())
                 .collect(Collectors.joining(","));
-        // At a host name, the SDK calls first-bucket.localhost, which not every machine resolves.
+        // Given a host name, the SDK connects to first-bucket.localhost, which not every machine resolves.
         String line = GuideExamples.line("docs/failover.md", "./weed server -s3", "-ip=m1", "-ip=127.0.0.1",
                 "/data", directory.resolve("data" + number).toString(), "m1:9333,m2:9333,m3:9333", masters);
         List<String> arguments = new ArrayList<>(List.of(line.split(" ")).subList(1, line.split(" ").length));
@@ -126,7 +126,10 @@ class S3StartTest {
         return client.getObjectAsBytes(request -> request.bucket("first-bucket").key(key)).asUtf8String();
     }
 
-    /** The first command of the README. It is installed from an archive, and keeps its data apart from the program. */
+    /**
+     * Runs the first command from the README on an installation unpacked from an archive, which keeps its data separate
+     * from the program files.
+     */
     @Test
     void oneCommandStartsEverythingAndAnotherGatewayServesTheSame(TestDirectory directory) throws Exception {
         try (PortPair master = PortPair.reserve(); PortPair volume = PortPair.reserve(); PortPair filer = PortPair.reserve();
@@ -152,7 +155,7 @@ class S3StartTest {
         }
     }
 
-    /** @return an unpacked archive */
+    /** Builds and unpacks a release archive, and returns its directory. */
     private static Path installed(TestDirectory directory) throws InterruptedException {
         run(WeedLauncher.plan("package", directory.path(), List.of("package", "-dir=" + directory.path())));
         run(ProcessPlan.of("tar", directory.path(), List.of("sh", "-c",
@@ -166,7 +169,11 @@ class S3StartTest {
         }
     }
 
-    /** @param server has printed the key */
+    /**
+     * Creates a client.
+     *
+     * @param server the server that printed the access key
+     */
     private static S3Client client(ManagedProcess server, String url) throws InterruptedException {
         printed(server, SECRET);
         AwsBasicCredentials key = AwsBasicCredentials.create(lastKey(server), last(server, SECRET));
@@ -178,7 +185,10 @@ class S3StartTest {
         return last(server, KEY_ID);
     }
 
-    /** The value that was printed last: gateways that start together may have made a key each before they agree. */
+    /**
+     * Returns the last printed value, because gateways that start together may each generate a key before they agree on
+     * one.
+     */
     private static String last(ManagedProcess server, String variable) {
         try {
             return Pattern.compile(variable + "=(\\S+)").matcher(Files.readString(server.plan().log())).results()
@@ -188,7 +198,7 @@ class S3StartTest {
         }
     }
 
-    /** The value that the printed lines give a variable. */
+    /** Returns the value that the server's output assigns to a variable. */
     private static String printed(ManagedProcess server, String variable) throws InterruptedException {
         Pattern assignment = Pattern.compile(variable + "=(\\S+)");
         Matcher found = assignment.matcher(server.awaitLine(assignment, WeedServer.START_LIMIT));

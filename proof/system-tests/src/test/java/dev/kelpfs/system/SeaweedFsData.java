@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** A data directory as stopped servers of SeaweedFS left it. */
+/** A data directory left by stopped SeaweedFS servers. */
 final class SeaweedFsData {
-    /** The id of its cluster. */
+    /** The cluster id. */
     static final String CLUSTER = "004a8122-b393-4010-a167-4d7c4d600a55";
-    /** The highest volume id that its masters gave out; the volumes themselves have lower ones. */
+    /** The highest volume id that the masters allocated; the actual volumes have lower ids. */
     static final int HIGHEST_VOLUME = 30;
 
     private final Path directory;
@@ -37,7 +37,7 @@ final class SeaweedFsData {
         for (String file : new String[] {"conf", "log", "snapshot/0_4.ss"}) add("cluster/master/" + file, "m" + port + "/" + file);
     }
 
-    /** Adds the names of a filer, whose files are in {@code plain_12}. */
+    /** Adds the metadata of a filer whose files are stored in {@code plain_12}. */
     void addNames() throws IOException {
         for (int part = 0; part < 8; part++) {
             for (String file : new String[] {"CURRENT", "MANIFEST-000000", "000001.log"}) {
@@ -56,7 +56,7 @@ final class SeaweedFsData {
         }
     }
 
-    /** SeaweedFS finds everything again: files were added, and something appended to volumes, and that is all. */
+    /** Checks that SeaweedFS could still use the directory: the only changes are new files and appends to volumes. */
     void requireAllIsThere() throws IOException {
         for (Map.Entry<Path, byte[]> file : left.entrySet()) {
             byte[] now = Files.readAllBytes(file.getKey());

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Three filers with stores of their own, each with a user who changes files. One is killed, one is paused; afterwards all are equal. */
+/**
+ * Runs three filers with separate stores, each with a user who modifies files. One filer is killed and one is paused;
+ * afterwards all must be in sync.
+ */
 @Tag("heavy")
 @ExtendWith(TestDirectories.class)
 class SeveralFilersKillTest {

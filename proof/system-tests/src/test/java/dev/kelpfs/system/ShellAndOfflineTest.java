@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
-/** Administration of one server: shell commands while it runs, offline commands while it is stopped. */
+/** Tests the administration of one server: shell commands while it runs, and offline commands while it is stopped. */
 @ExtendWith(TestDirectories.class)
 class ShellAndOfflineTest {
     @Test

@@ -22,14 +22,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Five thousand very slow clients must not delay others, and memory must stay limited. */
+/** Checks that five thousand very slow clients do not delay others, and that memory use stays bounded. */
 @Tag("heavy")
 @ExtendWith(TestDirectories.class)
 class SlowClientsTest {
     private static final int CLIENTS = 5000;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long MIB = 1 << 20;
-    /** What the launcher allows: 512 MiB each for heap and direct memory, and the JVM itself. */
+    /** The launcher's limits: 512 MiB each for heap and direct memory, plus the JVM itself. */
     private static final long MAX_RESIDENT_BYTES = 1400 * MIB;
     private static final long MAX_BUFFER_BYTES = 480 * MIB;
     private static final long MAX_HEAP_BYTES = 400 * MIB;
@@ -65,7 +65,7 @@ class SlowClientsTest {
                     String place = http.assign(server.master()).id().toString();
                     assertThat(http.post(volume + "/" + place, "image/png", SMALL).status()).isEqualTo(201);
                     assertThat(http.get(volume + "/" + place).body()).isEqualTo(SMALL);
-                    // Uploads share limited memory with the slow clients, and get 503 when it is exhausted.
+                    // Uploads share a memory budget with the slow clients, and get 503 when it is exhausted.
                     assertThat(http.post(volume + "/" + place, "image/png", Arrays.copyOf(MEDIUM, 50_000)).status()).isIn(201, 503);
                     assertThat(http.post(volume + "/" + place, "image/png", MEDIUM).status()).isIn(201, 503);
                     bounds(way, http, server, metrics);

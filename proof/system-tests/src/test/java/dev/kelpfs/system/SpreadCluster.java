@@ -16,17 +16,17 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Three masters and three volume servers, each on its own machine of a simulated network. Masters can be replaced by
- * others on new machines. The methods are for one thread, except {@link #masterAddresses}.
+ * Three masters and three volume servers, each on its own machine in a simulated network. Masters can be replaced by
+ * others on new machines. Not thread-safe, except for {@link #masterAddresses}.
  */
 final class SpreadCluster implements AutoCloseable {
     static final Duration LIMIT = Await.LONGEST;
     private static final int MASTERS = 3;
     private static final int VOLUME_SERVERS = 3;
-    /** Limits the number of replaced masters. */
+    /** Limits how many masters can be replaced. */
     private static final int MACHINES = 250;
 
-    /** States of a volume server on the status page. */
+    /** Matches the status page states of a volume server that is not connected. */
     private static final Pattern NOT_CONNECTED = Pattern.compile("presumed|reachable, but|silent|Offline volume servers");
 
     private final TestDirectory directory;
@@ -56,7 +56,7 @@ final class SpreadCluster implements AutoCloseable {
         volumeServers.forEach(this::startVolumeServer);
     }
 
-    /** Starts a master with the current list of masters; returns at once. */
+    /** Starts a master with the current peer list, without waiting. */
     void startMaster(Machine master) {
         startMaster(master, addresses(masters));
     }
@@ -65,12 +65,14 @@ final class SpreadCluster implements AutoCloseable {
         master.run("master", "-mdir=" + master.data(), "-peers=" + peers);
     }
 
-    /** Every volume server is configured with only the original first master; it has to discover the others. */
+    /**
+     * Starts a volume server that is configured with only the original first master, so it must discover the others.
+     */
     void startVolumeServer(Machine server) {
         server.run("volume", "-dir=" + server.data(), "-max=1000", "-preStopSeconds=0", "-mserver=" + firstMaster);
     }
 
-    /** Starts another master with an empty directory, which waits to be added; returns at once. */
+    /** Starts an additional master with an empty directory, which waits to be added. Returns immediately. */
     Machine startAnother() throws IOException {
         Machine master = newMachine();
         startMaster(master, masters.getFirst().address() + "," + master.address());
@@ -92,7 +94,7 @@ final class SpreadCluster implements AutoCloseable {
         return List.copyOf(masters);
     }
 
-    /** Those of all masters. Any thread. */
+    /** Returns the addresses of all masters. Thread-safe. */
     List<String> masterAddresses() {
         return masters.stream().map(Machine::address).toList();
     }
@@ -101,7 +103,7 @@ final class SpreadCluster implements AutoCloseable {
         return List.copyOf(volumeServers);
     }
 
-    /** All masters but one. */
+    /** Returns all masters except the given one. */
     List<Machine> others(Machine master) {
         return masters.stream().filter(other -> other != master).toList();
     }
@@ -110,7 +112,7 @@ final class SpreadCluster implements AutoCloseable {
         return network;
     }
 
-    /** Sets the packet flow between masters, for each direction. */
+    /** Sets the packet flow between masters in each direction. */
     void between(Machine one, List<Machine> others, Flow toOthers, Flow toOne) {
         for (Machine other : others) {
             network.send(one.number(), other.number(), toOthers);
@@ -118,7 +120,7 @@ final class SpreadCluster implements AutoCloseable {
         }
     }
 
-    /** Waits until one of these masters reports to be the leader. */
+    /** Waits until one of the given masters reports itself as leader. */
     Machine awaitLeader(List<Machine> of) throws InterruptedException {
         return Await.value("one of " + of + " becomes leader", LIMIT, () -> {
             for (Machine master : of) {
@@ -132,7 +134,7 @@ final class SpreadCluster implements AutoCloseable {
         return awaitLeader(masters());
     }
 
-    /** The cluster status of a master; empty if it does not respond. */
+    /** Returns a master's cluster status, or empty if it does not respond. */
     Optional<JsonNode> status(Machine master) throws InterruptedException {
         try {
             return Optional.of(http.get(master.address() + "/cluster/status").json());
@@ -147,7 +149,10 @@ final class SpreadCluster implements AutoCloseable {
                 !status.path("Leader").asString("").isEmpty() && status.path("WaitsFor").asString("").isEmpty()).orElse(false));
     }
 
-    /** Waits until the cluster is healthy: all masters report the same leader, and all volume servers are connected to it. */
+    /**
+     * Waits until the cluster is healthy: all masters report the same leader, and all volume servers are connected to
+     * it.
+     */
     void awaitWhole() throws InterruptedException {
         for (Machine master : masters) awaitMember(master);
         Await.until("all masters report the same leader", LIMIT, () -> {
@@ -163,7 +168,7 @@ final class SpreadCluster implements AutoCloseable {
         }
     }
 
-    /** Runs a shell command, outside of the machines. */
+    /** Runs a shell command from outside the simulated machines. */
     EndedTool shell(String line) throws IOException, InterruptedException {
         return EndedTool.run(directory, line, Map.of("KELP_JAVA_OPTS", network.javaOptionOutside()),
                 "shell", "-master=" + addresses(masters));

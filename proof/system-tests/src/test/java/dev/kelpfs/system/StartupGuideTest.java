@@ -22,12 +22,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The servers of {@code docs/startup.md}, started by the command lines of its systemd units. */
+/** Starts the servers from {@code docs/startup.md} using the command lines of its systemd units. */
 @ExtendWith(TestDirectories.class)
 class StartupGuideTest {
     private static final Path PAGE = Path.of("").toAbsolutePath().getParent().getParent().resolve("docs/startup.md");
     private static final Pattern COMMAND = Pattern.compile("(?m)^ExecStart=/opt/kelp/weed (.*)$");
-    /** What is different here: ports and the place of the data. */
+    /** Matches the values that this test overrides: ports and the data directory. */
     private static final Pattern CHANGED = Pattern.compile("9333|8080|8888|/var/lib/kelp");
 
     @Test
@@ -41,7 +41,7 @@ class StartupGuideTest {
                     "9333", Integer.toString(master.http()), "8080", Integer.toString(volume.http()),
                     "8888", Integer.toString(filer.http()), "/var/lib/kelp", directory.path().toString());
             for (String line : lines) {
-                // All at once, because a free port may be 18080.
+                // Replace everything in one pass, because a free port such as 18080 may contain another match.
                 String here = CHANGED.matcher(line).replaceAll(found -> changed.get(found.group()));
                 String name = line.split(" ")[0];
                 // The unit's StateDirectory.

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Random changes in two clusters, of which one is paused for a time, while the program that keeps them equal is killed again and again.
- * Afterwards both have the same files. The seed repeats the changes, not the moments.
+ * Applies random changes to two clusters, one of which is paused for a while, and repeatedly kills the sync process.
+ * Afterwards both must have the same files. The seed reproduces the changes, but not the timing.
  */
 @EnabledIfSystemProperty(named = "kelp.sync.changes", matches = "\\d+", disabledReason = "takes minutes; see CONTRIBUTING.md for the command")
 @ExtendWith(TestDirectories.class)
@@ -31,7 +31,7 @@ class SyncSoakTest {
     private static final int KILLS = Integer.getInteger("kelp.sync.kills", 5);
     private static final int DIRECTORIES = 20;
     private static final int FILES = 25;
-    /** Times {@link Await#LONGEST}, until both sides are equal. */
+    /** Maximum wait for both sides to converge, in multiples of {@link Await#LONGEST}. */
     private static final int MOST_WAITS = 10;
 
     @Test
@@ -81,7 +81,7 @@ class SyncSoakTest {
         }
     }
 
-    /** Stops the processes of one side without ending them, until the other side has made more changes. */
+    /** Suspends one side's processes until the other side has made more changes. */
     private static void pause(WeedServer paused, ManagedProcess sync, AtomicInteger othersChanges) throws InterruptedException {
         int before = othersChanges.get();
         paused.process().signal(Signal.STOP);
@@ -105,7 +105,7 @@ class SyncSoakTest {
                     default -> tree.put(path, "change " + i + " of " + tree.filer() + "\n");
                 }
             } catch (IOException inTheWay) {
-                // A directory of that name, or a pause that was longer than the limit of a request: the next change follows.
+                // The path is a directory, or the pause exceeded the request timeout; move on to the next change.
             }
             done.incrementAndGet();
             own.incrementAndGet();

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Continuous replication to another cluster, a backup and a bucket, while processes are killed. All tests share two clusters. Most commands
- * are those of the pages of the documentation.
+ * Tests continuous replication to another cluster, a backup and a bucket while processes are killed. All scenarios
+ * share two clusters. Most commands are taken from the documentation.
  */
 @ExtendWith(TestDirectories.class)
 class SyncTest {
@@ -40,12 +40,16 @@ class SyncTest {
     private static final String FILER = "localhost:8888";
 
     private record Clusters(TestDirectory directory, WeedServer serverA, WeedServer serverB, FilerTree a, FilerTree b) {
-        /** @param more arguments */
+        /**
+         * Starts a command.
+         *
+         * @param more additional arguments
+         */
         ManagedProcess run(String name, String[] arguments, String... more) {
             return ManagedProcess.start(WeedLauncher.plan(name, directory.path(), List.of(arguments)).withArguments(more));
         }
 
-        /** A command of a page that names two filers. */
+        /** Returns the arguments of a documented command that takes two filers. */
         String[] both(String start) throws IOException {
             return GuideExamples.arguments(SYNC, start, "filer1:8888", a.filer(), "filer2:8888", b.filer());
         }
@@ -85,7 +89,10 @@ class SyncTest {
         });
     }
 
-    /** Both clusters are changed at random while they are disconnected; afterwards both have the later change of each path. */
+    /**
+     * Makes random changes to both clusters while they are disconnected; afterwards both must have the latest change to
+     * each path.
+     */
     private static void bothStayEqual(Clusters clusters) throws Exception {
         String[] command = clusters.both("filer.sync -a");
         try (ManagedProcess sync = clusters.run("sync", command)) {
@@ -99,7 +106,7 @@ class SyncTest {
         for (int i = 0; i < CHANGES; i++) change(random.nextBoolean() ? clusters.a : clusters.b, random, "change " + i);
         clusters.a.put("/s/both", "earlier");
         clusters.b.put("/s/both", "later");
-        // The first attempt to make a directory of the file fails.
+        // The first attempt to replace the file with a directory fails.
         clusters.a.put("/s/clash", "a file");
         clusters.b.put("/s/clash/below", "in a directory");
         clusters.serverB.process().kill();
@@ -118,19 +125,23 @@ class SyncTest {
         }
     }
 
-    /** Stores a file and deletes its data behind the back of the filer. @return its path */
+    /**
+     * Stores a file and deletes its data without going through the filer.
+     *
+     * @return the file's path
+     */
     private static String loseDataOf(String directory, Clusters clusters) throws Exception {
         clusters.a.put(directory + "/file", "lost");
         Matcher chunk = Pattern.compile("\"file_id\":\"([^\"]+)\"").matcher(clusters.a.details(directory));
         assertThat(chunk.find()).isTrue();
         assertThat(clusters.a.http().delete(clusters.serverA.volume() + "/" + chunk.group(1)).status()).isEqualTo(202);
-        // Until then, deleted data can still be read by those who ask for it.
+        // Until the vacuum, deleted data can still be read on request.
         FullResponse vacuumed = clusters.a.http().get(clusters.serverA.master() + "/vol/vacuum?garbageThreshold=0");
         assertThat(vacuumed.status()).as(vacuumed.toString()).isEqualTo(200);
         return directory + "/file";
     }
 
-    /** The second cluster is new at this point. */
+    /** The second cluster must still be empty at this point. */
     private static void aClusterIsRestored(Clusters clusters) throws Exception {
         String large = "0123456789".repeat(250_000);
         clusters.a.put("/saved/large", large);
@@ -149,7 +160,7 @@ class SyncTest {
         EndedTool restored = EndedTool.run(clusters.directory, "", restore);
         assertThat(restored.code()).as(restored.toString()).isZero();
         assertThat(clusters.b.all("/saved")).isEqualTo(clusters.a.all("/saved"));
-        // New files must not get ids of restored ones.
+        // New files must not reuse the ids of restored ones.
         for (int i = 0; i < 50; i++) clusters.b.put("/more/" + i, "x".repeat(3000));
         assertThat(clusters.b.all("/saved")).isEqualTo(clusters.a.all("/saved"));
         EndedTool again = EndedTool.run(clusters.directory, "", restore);
@@ -157,7 +168,7 @@ class SyncTest {
         assertThat(again.err()).contains("the cluster already has volumes");
     }
 
-    /** Without the program that keeps them equal. */
+    /** Runs without the sync process. */
     private static void differencesAreRepaired(Clusters clusters) throws Exception {
         clusters.a.put("/repair/only-a", "1");
         clusters.b.put("/repair/only-b/below", "2");
@@ -166,7 +177,7 @@ class SyncTest {
         clusters.b.put("/repair/deleted-on-a", "earlier");
         clusters.a.put("/repair/deleted-on-a", "later");
         clusters.a.delete("/repair/deleted-on-a");
-        // Without data, all versions of a file look the same.
+        // Without data, all versions of a file look identical.
         clusters.a.put("/repair/made-again-on-b", "");
         clusters.a.delete("/repair/made-again-on-b");
         clusters.b.put("/repair/made-again-on-b", "");
@@ -182,7 +193,7 @@ class SyncTest {
         assertThat(verified.code()).as(verified.toString()).isZero();
     }
 
-    /** The later changes of one directory go to another one, and none come back. */
+    /** Changes after a given time are replicated one way, from one directory to another. */
     private static void oneSideFollowsFromATimeOn(Clusters clusters) throws Exception {
         clusters.a.put("/from/early", "1");
         long start = System.currentTimeMillis() + 1;
@@ -196,7 +207,7 @@ class SyncTest {
             clusters.a.delete("/from/deleted");
             sync.awaitUntil("the later changes are replicated", Await.LONGEST,
                     () -> clusters.b.all("/to").equals(Map.of("/to/late", "2", "/to/own", "4")));
-            // As the console does.
+            // Pause the sync the way the console does.
             String copy = "/topics/.system/kelp/copies/" + clusters.b.filer().replace(':', '_') + "_from";
             clusters.a.put(copy + ".wanted", "{\"paused\": true}");
             sync.awaitUntil("the sync pauses", Await.LONGEST, () -> clusters.a.content(copy + ".json").contains("\"paused\":true"));
@@ -243,7 +254,7 @@ class SyncTest {
         assertThat(clusters.a.all("/s")).containsAllEntriesOf(before).containsEntry("/s/new", "made while the backup runs");
     }
 
-    /** As if names and data were not of the same time. */
+    /** Corrupts a file's key, as if its metadata and data were from different points in time. */
     private static void changeKeyOf(String path, Clusters clusters) throws IOException {
         try (FilerClient names = FilerClient.connect(FilerClientOptions.of(ServerAddress.parse(clusters.a.filer())))) {
             Entry.Builder entry = names.find(path).orElseThrow().toBuilder();
@@ -254,7 +265,7 @@ class SyncTest {
         }
     }
 
-    /** The other cluster serves as the storage. */
+    /** The second cluster provides the bucket. */
     private static void aBucketTakesABackup(Clusters clusters) throws Exception {
         String secret = printed(clusters.serverB, "AWS_SECRET_ACCESS_KEY");
         Path settings = clusters.directory.resolve("replication.toml");
@@ -301,7 +312,7 @@ class SyncTest {
         return tree.values().stream().filter(content -> !content.isEmpty()).count();
     }
 
-    /** The other cluster serves as the remote storage. */
+    /** The second cluster acts as the remote storage. */
     private static void aBucketIsADirectory(Clusters clusters) throws Exception {
         String key = printed(clusters.serverB, "AWS_ACCESS_KEY_ID");
         String secret = printed(clusters.serverB, "AWS_SECRET_ACCESS_KEY");
@@ -342,7 +353,7 @@ class SyncTest {
         }
     }
 
-    /** The value that the printed lines give a variable. */
+    /** Returns the value that the server's output assigns to a variable. */
     private static String printed(WeedServer server, String variable) throws InterruptedException {
         Pattern assignment = Pattern.compile(variable + "=(\\S+)");
         Matcher found = assignment.matcher(server.process().awaitLine(assignment, WeedServer.START_LIMIT));

@@ -22,8 +22,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Determines which master assigns ids in which term: asks a master for its term, assigns an id, and asks again. If it
- * was leader of the same term before and after, it has assigned the id itself and not forwarded the request.
+ * Determines which master assigns ids in which term: queries a master's term, assigns an id, and queries the term
+ * again. If the master was leader in the same term both times, it assigned the id itself rather than forwarding the
+ * request.
  */
 final class TermWatch implements AutoCloseable {
     private static final long PAUSE_MILLIS = 50;
@@ -36,13 +37,15 @@ final class TermWatch implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final RpcRuntime rpc = RpcRuntime.start(1, threads);
     private final RpcChannels channels = new RpcChannels(rpc);
-    /** Masters with a running request, so that one that hangs does not block the others. */
+    /** Masters with a request in flight, so that a hung master does not block the others. */
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
     private final Map<Long, String> assigners = new ConcurrentHashMap<>();
 
     /**
+     * Creates a watch.
+     *
      * @param assigned receives the assigned ids
-     * @param wrong receives violations: two masters assigned ids in one term
+     * @param violations receives a message when two masters assign ids in the same term
      */
     TermWatch(HttpFiles http, Supplier<List<String>> masters, Consumer<HttpFiles.Place> assigned, Consumer<String> wrong) {
         this.http = http;
@@ -78,7 +81,7 @@ final class TermWatch implements AutoCloseable {
                 wrong.accept(before + " and " + master + " both assigned in term " + term.get());
             }
         } catch (IOException | StatusRuntimeException away) {
-            // The master is down, paused or unreachable; the next round tries again.
+            // The master is down, paused or unreachable; the next round retries.
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         } finally {
@@ -86,7 +89,7 @@ final class TermWatch implements AutoCloseable {
         }
     }
 
-    /** The term of a master; empty if it is not the leader. */
+    /** Returns a master's term, or empty if it is not the leader. */
     private Optional<Long> termOf(String master) {
         ServerAddress reached = ServerAddress.parse(SimulatedNetwork.reach(master));
         Context.CancellableContext call = Context.current().withCancellation();

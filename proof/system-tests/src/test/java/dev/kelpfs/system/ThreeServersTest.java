@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
-/** One master and three volume servers in two racks: placement, uploads, collections and vacuum. */
+/** Tests placement, uploads, collections and vacuum with one master and three volume servers in two racks. */
 @ExtendWith(TestDirectories.class)
 class ThreeServersTest {
     private static final String HOST = "127.0.0.1";
@@ -93,7 +93,7 @@ class ThreeServersTest {
         assertThat(http.get(server(0) + "/col/delete").status()).isEqualTo(400);
         assertThat(http.get(server(0) + "/col/delete?collection=doomed").status()).isEqualTo(204);
         assertThat(http.get(url).status()).isEqualTo(404);
-        // A heartbeat from before the deletion may come late, and name the volumes once more.
+        // A late heartbeat from before the deletion may report the volumes again.
         Await.until("the master lists no volumes for the collection", LIMIT, () -> places("doomed").isEmpty());
         Await.until("the collection is unknown", LIMIT, () -> http.get(server(0) + "/col/delete?collection=doomed").status() == 400);
     }
@@ -108,7 +108,7 @@ class ThreeServersTest {
         long before = sizes("dirty", "Size");
         FullResponse vacuumed = http.get(server(0) + "/vol/vacuum?garbageThreshold=0.01");
         assertThat(vacuumed.status()).as(vacuumed.toString()).isEqualTo(200);
-        // A late heartbeat may still have the old size.
+        // A late heartbeat may still report the old size.
         Await.until("the space is reclaimed", LIMIT, () -> sizes("dirty", "Size") < before / 3);
         Await.until("heartbeats report no garbage", LIMIT, () -> sizes("dirty", "DeleteCount") == 0);
         for (String fid : fids.subList(25, 30)) assertThat(http.get(url(fid)).body()).isEqualTo(content);

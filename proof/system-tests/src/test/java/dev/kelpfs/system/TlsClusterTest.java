@@ -36,13 +36,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A master and two volume servers that use only TLS. */
+/** Tests a master and two volume servers that use only TLS. */
 @ExtendWith(TestDirectories.class)
 class TlsClusterTest {
     private static final String HOST = "127.0.0.1";
-    /** A missing file; deleting it has no effect. */
+    /** A nonexistent file; deleting it has no effect. */
     private static final String ABSENT = "/999999,0163703712345678";
-    /** The mask of ignored signals; the lowest bit is that of HUP. */
+    /** Matches an ignored-signal mask whose lowest bit, for SIGHUP, is set. */
     private static final Pattern IGNORED_HUP = Pattern.compile("(?m)^SigIgn:\\s*[0-9a-f]*[13579bdf]$");
     private static final Duration LIMIT = Await.LONGEST;
     private static final String SETTINGS = """
@@ -150,7 +150,7 @@ class TlsClusterTest {
         return ManagedProcess.start(new ProcessPlan(name, command, plan.environment(), plan.directory(), plan.log()));
     }
 
-    /** Whoever runs the tests by nohup passes that on to all servers. */
+    /** Returns whether SIGHUP is ignored, which all servers inherit if the tests run under nohup. */
     private static boolean isHupIgnored() throws IOException {
         return IGNORED_HUP.matcher(Files.readString(Path.of("/proc/self/status"))).find();
     }
@@ -159,7 +159,11 @@ class TlsClusterTest {
         return HOST + ":" + ports.get(server).http();
     }
 
-    /** Runs curl. @return exit code, HTTP status and number of received bytes */
+    /**
+     * Runs curl.
+     *
+     * @return the exit code, the HTTP status and the number of bytes received
+     */
     private static String curl(TestDirectory directory, String url, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(
                 List.of("curl", "-s", "--max-time", "30", "-o", "/dev/null", "-w", "%{http_code} %{size_download}", url));

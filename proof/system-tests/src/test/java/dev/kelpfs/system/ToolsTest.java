@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code upload}, {@code download} and {@code benchmark} as a user calls them. */
+/** Runs {@code upload}, {@code download} and {@code benchmark} as a user would. */
 @ExtendWith(TestDirectories.class)
 class ToolsTest {
     private static final JsonMapper JSON = JsonMapper.builder().build();

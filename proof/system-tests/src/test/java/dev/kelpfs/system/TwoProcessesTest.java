@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** {@code weed master} and {@code weed volume} in separate processes, of which either can be killed. */
+/** Runs {@code weed master} and {@code weed volume} in separate processes, either of which can be killed. */
 @ExtendWith(TestDirectories.class)
 class TwoProcessesTest {
     private static final String HOST = "127.0.0.1";

@@ -9,18 +9,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** An upload that is being put together. Used by one thread. */
+/** A builder for an upload request. Not thread-safe. */
 final class UploadDraft {
     private static final String BOUNDARY = "----kelp-effects";
 
-    /** The plain file. */
+    /** The unencoded file content. */
     final byte[] content;
-    /** What is sent: the file as it is, or encoded. */
+    /** The bytes to send: the content, possibly encoded. */
     byte[] sent;
     final Map<String, String> query = new LinkedHashMap<>();
-    /** Headers of the request. */
+    /** Request headers. */
     final Map<String, String> headers = new LinkedHashMap<>();
-    /** Headers about the file itself: of its part in a form, else of the request. */
+    /** Headers that describe the file: part headers in a form, request headers otherwise. */
     final Map<String, String> fileHeaders = new LinkedHashMap<>();
     String fileName = "";
 
@@ -34,7 +34,7 @@ final class UploadDraft {
                 .collect(Collectors.joining("&", query.isEmpty() ? "" : "?", ""));
     }
 
-    /** The file in a form, as browsers and {@code curl -F} send it. */
+    /** Sends the file in a multipart form, as browsers and {@code curl -F} do. */
     HttpRequest.Builder asForm(HttpRequest.Builder request, String method) {
         StringBuilder head = new StringBuilder("--" + BOUNDARY + "\r\nContent-Disposition: form-data; name=\"file\"");
         if (!fileName.isEmpty()) head.append("; filename=\"").append(fileName).append('"');
@@ -48,7 +48,7 @@ final class UploadDraft {
                 .method(method, BodyPublishers.ofByteArray(body.toByteArray()));
     }
 
-    /** The file as the body, as {@code curl -T} and {@code curl --data-binary} send it. */
+    /** Sends the file as the request body, as {@code curl -T} and {@code curl --data-binary} do. */
     HttpRequest.Builder asBody(HttpRequest.Builder request, String method) {
         headers.forEach(request::header);
         fileHeaders.forEach(request::header);

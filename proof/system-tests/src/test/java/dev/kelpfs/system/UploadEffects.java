@@ -11,20 +11,20 @@ import java.util.function.Consumer;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The options of an upload, and how their effect is visible. {@link EffectTest} sends them in all pairs.
+ * The options of an upload and their observable effects. {@link EffectTest} sends all pairs of them.
  *
- * @param name for messages, and the name of the parameter or header
- * @param options possible values; the first one omits it
+ * @param name the parameter or header name, also used in messages
+ * @param options the possible values; the first one omits the option
  */
 record UploadEffects(String name, List<Option> options) {
-    /** Modification time of the uploads that have one: 14 November 2023. */
+    /** Modification time for uploads that set one: November 14, 2023. */
     private static final long TIME = 1_700_000_000;
 
     /**
-     * One way to send it.
+     * One value of an option.
      *
-     * @param send adds it to an upload
-     * @param effect what a read of the file then shows
+     * @param send adds the option to an upload
+     * @param effect what must be observable when the file is read
      */
     record Option(Consumer<UploadDraft> send, Effect effect) {
         static final Option NONE = new Option(draft -> { }, stored -> "");
@@ -32,15 +32,15 @@ record UploadEffects(String name, List<Option> options) {
 
     /** Checks the effect. */
     interface Effect {
-        /** @return what is wrong; empty if nothing is */
+        /** Returns a description of the mismatch, or an empty string if there is none. */
         String fault(Stored stored) throws IOException;
     }
 
     /**
      * A file as stored on one server.
      *
-     * @param answer to a plain GET
-     * @param ttl the two bytes of its record on disk, as {@code count * 256 + unit}
+     * @param response the response to a plain GET
+     * @param ttl the two TTL bytes of the on-disk record, as {@code count * 256 + unit}
      */
     record Stored(UploadDraft draft, FullResponse answer, int ttl) {}
 
@@ -49,7 +49,7 @@ record UploadEffects(String name, List<Option> options) {
             of("ttl", draft -> draft.query.put("ttl", "3d"),
                     stored -> stored.ttl == 3 * 256 + 3 ? "" : "the record has TTL " + stored.ttl),
             of("fsync", draft -> draft.query.put("fsync", "true"),
-                    // Only a loss of power shows it: DurabilityTest has a disk that forgets.
+                    // Observable only after a power loss, which DurabilityTest simulates.
                     stored -> ""),
             of("Content-Type", draft -> draft.fileHeaders.put("Content-Type", "text/x-kelp"), header("Content-Type", "text/x-kelp")),
             of("Content-Disposition", draft -> draft.fileName = "my file.txt",
@@ -59,11 +59,11 @@ record UploadEffects(String name, List<Option> options) {
                     new Option(draft -> draft.fileHeaders.put("Content-Encoding", "br"), header("Content-Encoding", "br")))),
             of("Content-Language", draft -> draft.headers.put("Content-Language", "de"), header("Content-Language", "de")),
             of("Content-MD5", draft -> draft.headers.put("Content-MD5", md5(draft.content)),
-                    // Values that do not match are refused; another test covers that.
+                    // Another test checks that mismatches are rejected.
                     stored -> ""),
             of("Seaweed-", draft -> draft.headers.put("Seaweed-Owner", "me & <you>"), header("Owner", "me & <you>")));
 
-    /** Options without effect, and the reason. */
+    /** Options that have no effect, with the reason. */
     static final Map<String, String> IGNORED = Map.of(
             "Cache-Control", "applies to the request; Seaweed-Cache-Control is stored with the file",
             "Expires", "see Cache-Control",

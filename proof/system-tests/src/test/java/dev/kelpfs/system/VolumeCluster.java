@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** One master and several volume servers, in separate processes that can be killed and restarted with the same ports. */
+/**
+ * One master and several volume servers, running in separate processes that can be killed and restarted on the same
+ * ports.
+ */
 final class VolumeCluster implements AutoCloseable {
     static final Duration LIMIT = Await.LONGEST;
     private static final String HOST = "127.0.0.1";
@@ -28,7 +31,7 @@ final class VolumeCluster implements AutoCloseable {
     private @Nullable ManagedProcess master;
     private @Nullable Filer filer;
 
-    /** A volume server of the cluster. */
+    /** A volume server in the cluster. */
     final class Server {
         private final String name;
         private final String rack;
@@ -40,7 +43,7 @@ final class VolumeCluster implements AutoCloseable {
             this.rack = rack;
         }
 
-        /** Host and port, as the master lists it. */
+        /** Returns the host and port, as listed by the master. */
         String address() {
             return HOST + ":" + ports.http();
         }
@@ -54,7 +57,7 @@ final class VolumeCluster implements AutoCloseable {
             return process;
         }
 
-        /** Pauses it (SIGSTOP). */
+        /** Pauses the server with SIGSTOP. */
         void hang() throws InterruptedException {
             VolumeCluster.hang(process());
         }
@@ -63,7 +66,7 @@ final class VolumeCluster implements AutoCloseable {
             process().signal(Signal.CONT);
         }
 
-        /** Starts it and waits until it serves, and the master knows that. */
+        /** Starts the server and waits until it is healthy and registered with the master. */
         void start() throws InterruptedException {
             ManagedProcess started = ManagedProcess.start(WeedLauncher.plan(name, directory.path(), List.of(
                     "volume", "-ip=" + HOST, "-port=" + ports.http(), "-dir=" + data(), "-rack=" + rack, "-max=100",
@@ -74,7 +77,7 @@ final class VolumeCluster implements AutoCloseable {
         }
     }
 
-    /** A filer of the cluster, with its names on disk. */
+    /** A filer in the cluster, with its metadata on disk. */
     final class Filer {
         private final PortPair ports = PortPair.reserve();
         private @Nullable ManagedProcess process;
@@ -87,7 +90,7 @@ final class VolumeCluster implements AutoCloseable {
             if (process != null) process.kill();
         }
 
-        /** Starts it and waits until it serves. */
+        /** Starts the filer and waits until it is healthy. */
         void start() throws InterruptedException {
             ManagedProcess started = ManagedProcess.start(WeedLauncher.plan("filer", directory.path(), List.of(
                     "filer", "-ip=" + HOST, "-port=" + ports.http(), "-defaultStoreDir=" + directory.resolve("names"),
@@ -97,7 +100,7 @@ final class VolumeCluster implements AutoCloseable {
         }
     }
 
-    /** Pauses a process, and waits until all its threads are stopped. */
+    /** Pauses a process and waits until all its threads have stopped. */
     static void hang(ManagedProcess process) throws InterruptedException {
         process.signal(Signal.STOP);
         Path tasks = Path.of("/proc", Long.toString(process.pid()), "task");
@@ -121,7 +124,11 @@ final class VolumeCluster implements AutoCloseable {
         this.http = http;
     }
 
-    /** @param flags beside those for its address and its directory */
+    /**
+     * Starts the master.
+     *
+     * @param flags flags in addition to those for its address and directory
+     */
     void startMaster(String... flags) throws InterruptedException {
         List<String> arguments = new ArrayList<>(List.of(
                 "master", "-ip=" + HOST, "-port=" + masterPorts.http(), "-mdir=" + directory.resolve("mdir")));
@@ -154,13 +161,13 @@ final class VolumeCluster implements AutoCloseable {
         return master;
     }
 
-    /** The server at an address. */
+    /** Returns the server with the given address. */
     Server at(String address) {
         return servers.stream().filter(server -> server.address().equals(address)).findAny()
                 .orElseThrow(() -> new IllegalArgumentException("no server at " + address));
     }
 
-    /** The locations of a volume, according to the master. */
+    /** Returns the locations of a volume according to the master. */
     List<String> locations(Object volume) throws IOException, InterruptedException {
         JsonNode json = http.get(master() + "/dir/lookup?volumeId=" + volume).json();
         List<String> urls = new ArrayList<>();
@@ -168,7 +175,7 @@ final class VolumeCluster implements AutoCloseable {
         return urls;
     }
 
-    /** Assigns a file id; empty for 503. */
+    /** Assigns a file id; returns empty on 503. */
     Optional<HttpFiles.Place> tryAssign(String replication) throws IOException, InterruptedException {
         return http.tryAssign(master(), "?replication=" + replication);
     }

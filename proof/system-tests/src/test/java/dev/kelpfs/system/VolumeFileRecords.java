@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Reads the live records in the files of a volume, by key in hex: header, body and checksum, without append time and
- * padding, which differ between replicas. Has its own parser, so that the server's code is not tested with itself.
+ * Reads the live records from a volume's files, keyed by hex key. Each record consists of its header, body and
+ * checksum, without the append time and padding, which differ between replicas. Uses an independent parser so that the
+ * server's code is not tested against itself.
  */
 final class VolumeFileRecords {
     private static final int ROW_BYTES = 16;
@@ -19,7 +20,7 @@ final class VolumeFileRecords {
     private static final int CHECKSUM_BYTES = 4;
     private static final int OFFSET_UNIT = 8;
 
-    /** Flags of a record, in the order of the fields that they announce. */
+    /** Record flags, in the order of the fields that they indicate. */
     private static final int HAS_NAME = 2;
     private static final int HAS_MIME = 4;
     private static final int HAS_TIME = 8;
@@ -28,7 +29,7 @@ final class VolumeFileRecords {
 
     private VolumeFileRecords() {}
 
-    /** The time to live in the record of a live file: count times 256 plus unit; 0 for none. */
+    /** Returns the TTL in a live file's record as count times 256 plus unit, or 0 if it has none. */
     static int ttl(Path directory, String baseName, long key) throws IOException {
         ByteBuffer record = ByteBuffer.wrap(HexFormat.of().parseHex(live(directory, baseName).get(Long.toHexString(key))));
         record.position(HEADER_BYTES);

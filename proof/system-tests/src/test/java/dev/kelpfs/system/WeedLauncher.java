@@ -19,7 +19,7 @@ final class WeedLauncher {
 
     private WeedLauncher() {}
 
-    /** The start-up caches of this build, created on first use, so that servers start as fast as for users. */
+    /** The startup caches for this build, created on first use so that servers start as fast as they do for users. */
     private static final class Caches {
         static {
             for (String command : List.of("server", "version")) make(command);
@@ -41,32 +41,35 @@ final class WeedLauncher {
         static void areThere() {}
     }
 
-    /** {@code ./weed <arguments>}, in {@code directory} and with its log there. */
+    /** Returns a plan that runs {@code ./weed <arguments>} in {@code directory} and writes its log there. */
     static ProcessPlan plan(String name, Path directory, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(program());
         command.addAll(arguments);
-        // Some hundred servers start, and do not live long enough for the gain.
+        // Skip the warm-up: the tests start hundreds of servers, and none runs long enough to benefit.
         ProcessPlan plan = withFastStartup(ProcessPlan.of(name, directory, command))
                 .withEnvironment("WARMUP", "false").withEnvironment("VOLUME_WARMUP", "false");
         return dist().map(dist -> plan.withEnvironment(DIST, dist)).orElse(plan);
     }
 
     /**
-     * Disables the C2 compiler in the fast tier, where processes exit before it pays off. The launcher ignores the AOT caches when
-     * given this option, so it is only set if there are none.
+     * Disables the C2 compiler in the fast tier, where processes exit before it pays off. The launcher ignores the AOT
+     * caches when given this option, so it is only set if there are none.
      */
     private static ProcessPlan withFastStartup(ProcessPlan plan) {
         if (TRAIN_AOT_CACHES || Files.isDirectory(BUILT.resolve("aot")) || System.getenv("KELP_JAVA_OPTS") != null) return plan;
         return plan.withEnvironment("KELP_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
     }
 
-    /** The launcher itself. */
+    /** Returns the path of the launcher. */
     static String program() {
         return ROOT.resolve("weed").toString();
     }
 
-    /** The value of {@code KELP_DIST}. An existing one is kept; without a build, the launcher creates one. */
+    /**
+     * Returns the value to set for {@code KELP_DIST}. An existing value is kept; if there is no build, the launcher
+     * creates one.
+     */
     static Optional<String> dist() {
         if (System.getenv(DIST) != null || !Files.isDirectory(BUILT)) return Optional.empty();
         if (TRAIN_AOT_CACHES) Caches.areThere();

@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code ./weed server}: master and volume server in one process, which can be killed and restarted with the same ports. */
+/**
+ * Runs {@code ./weed server}: a master and a volume server in one process, which can be killed and restarted on the
+ * same ports.
+ */
 final class WeedServer implements AutoCloseable {
     static final Duration START_LIMIT = Await.LONGEST;
     static final Duration STOP_LIMIT = Await.LONGEST;
@@ -38,7 +41,7 @@ final class WeedServer implements AutoCloseable {
         return this;
     }
 
-    /** Starts it and waits until all its servers are healthy. */
+    /** Starts the process and waits until all its servers are healthy. */
     WeedServer start() throws InterruptedException {
         List<String> arguments = new ArrayList<>(List.of(
                 "server", "-ip=" + HOST, "-dir=" + data(), "-master.port=" + masterPorts.http(),
@@ -58,22 +61,22 @@ final class WeedServer implements AutoCloseable {
         return process;
     }
 
-    /** Host and port of the master. */
+    /** Returns the master's host and port. */
     String master() {
         return HOST + ":" + masterPorts.http();
     }
 
-    /** Host and port of the volume server. */
+    /** Returns the volume server's host and port. */
     String volume() {
         return HOST + ":" + volumePorts.http();
     }
 
-    /** Host and port of the filer. */
+    /** Returns the filer's host and port. */
     String filer() {
         return HOST + ":" + filerPorts.http();
     }
 
-    /** The one data directory. */
+    /** Returns the data directory. */
     Path data() {
         return directory.resolve("data");
     }

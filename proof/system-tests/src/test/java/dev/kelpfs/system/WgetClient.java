@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** GNU wget: downloads that are resumed, kept names and times, and uploads. */
+/** GNU wget: resumed downloads, preserved file names and timestamps, and uploads. */
 final class WgetClient implements RealClient {
     private static final int BYTES = 3_000_000;
 
@@ -22,7 +22,7 @@ final class WgetClient implements RealClient {
 
     @Override
     public Optional<String> missing() {
-        // Others with this name, such as that of BusyBox, lack options.
+        // Other wget implementations, such as BusyBox's, lack the required options.
         return ClientSite.says("GNU Wget ", "wget", "-V") ? Optional.empty() : Optional.of("GNU wget is not installed (Debian: wget)");
     }
 

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Many clients that store, overwrite and delete files without a pause. Errors before {@link #expectFailures()} fail the
- * test; later ones only end the client, because the server may have been killed.
+ * Concurrent clients that continuously write, overwrite and delete files. Errors before {@link #expectFailures()} fail
+ * the test; later ones only stop the client, because the server may have been killed.
  */
 final class WriteLoad {
     private static final int OVERWRITE_PERCENT = 10;
@@ -39,17 +39,20 @@ final class WriteLoad {
         }
     }
 
-    /** Number of acknowledged changes. */
+    /** Returns the number of acknowledged changes. */
     long acknowledged() {
         return acknowledged.get();
     }
 
-    /** Errors before {@link #expectFailures()}. */
+    /** Returns the errors that occurred before {@link #expectFailures()}. */
     List<String> errors() {
         return List.copyOf(errors);
     }
 
-    /** Must be called before the server is killed; clients end at their next error or change. */
+    /**
+     * Marks subsequent errors as expected. Must be called before the server is killed; clients stop at their next error
+     * or change.
+     */
     void expectFailures() {
         troubleExpected.set(true);
     }
@@ -108,7 +111,7 @@ final class WriteLoad {
         acknowledged.incrementAndGet();
     }
 
-    /** Mostly small files, sometimes larger than what is written on the event loop. */
+    /** Returns a random file size: mostly small, occasionally too large to be written on the event loop. */
     private static int length(SplittableRandom random) {
         int dice = random.nextInt(100);
         if (dice < 70) return random.nextInt(1, 4 << 10);

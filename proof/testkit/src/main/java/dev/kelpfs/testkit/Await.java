@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for conditions instead of sleeping: no longer than necessary, and never longer than a given limit. */
+/** Polls for a condition instead of sleeping, returning as soon as it holds or a timeout expires. */
 public final class Await {
-    /** The longest limit that a test may ask for. */
+    /** The longest timeout that a test may request. */
     public static final Duration LONGEST = Duration.ofMinutes(2);
 
     private static final long FIRST_PAUSE_MILLIS = 2;
@@ -17,18 +17,18 @@ public final class Await {
     private Await() {}
 
     /**
-     * Returns as soon as {@code condition} is true. A condition that throws counts as false; the last exception
-     * becomes the cause of the failure.
+     * Waits until {@code condition} is true. A condition that throws counts as false, and the last exception becomes
+     * the cause of the failure.
      *
-     * @param what describes the condition in the message: "the server answers on 10080"
-     * @throws AssertionError if the condition does not hold within the limit
-     * @throws IllegalArgumentException if the limit is longer than {@link #LONGEST}
+     * @param description describes the condition in the failure message, such as "the server responds on 10080"
+     * @throws AssertionError if the condition does not hold within the timeout
+     * @throws IllegalArgumentException if the timeout exceeds {@link #MAX_TIMEOUT}
      */
     public static void until(String what, Duration limit, Callable<Boolean> condition) throws InterruptedException {
         value(what, limit, () -> condition.call() ? Optional.of(true) : Optional.empty());
     }
 
-    /** As {@link #until}, but returns the value as soon as the probe has one. */
+    /** Like {@link #until}, but returns the probe's value as soon as it has one. */
     public static <T> T value(String what, Duration limit, Callable<Optional<T>> probe) throws InterruptedException {
         if (limit.compareTo(LONGEST) > 0) throw new IllegalArgumentException("timeout " + limit + " exceeds the maximum of " + LONGEST);
         Ticker ticker = Ticker.system();
@@ -49,7 +49,7 @@ public final class Await {
             if (over) break;
             Thread.sleep(pauseMillis);
             pauseMillis = Math.min(MAX_PAUSE_MILLIS, pauseMillis * 2);
-            // Probes once more after the limit, because the machine may have been suspended during the wait.
+            // Probe once more after the timeout, because the machine may have been suspended during the wait.
             over = ticker.since(start).compareTo(limit) >= 0;
         }
         String detail = last == null ? "" : "; the last attempt failed with " + last;

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * A pairwise covering array: few rows that contain every pair of values of different factors, as most faults of
- * combined options need only two of them. Greedy; pure but for the random numbers.
+ * Generates a pairwise covering array: a small set of rows that contains every pair of values from different factors,
+ * since most interaction bugs involve only two options. Greedy, and deterministic for a given random generator.
  *
  * <p>Source: Cohen, Dalal, Fredman, Patton: The AETG System, IEEE Transactions on Software Engineering 23(7), 1997.
  */
@@ -27,10 +27,10 @@ public final class CoveringArray {
     }
 
     /**
-     * Makes the rows.
+     * Generates the rows.
      *
-     * @param levels number of values of each factor
-     * @return in each row a value from 0 on for each factor
+     * @param levels number of values for each factor
+     * @return rows with one zero-based value per factor
      */
     public static List<int[]> rows(int[] levels, RandomGenerator random) {
         Set<Pair> missing = pairs(levels);

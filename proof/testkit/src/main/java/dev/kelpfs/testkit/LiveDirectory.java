@@ -10,11 +10,17 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lists directories in which a server or tool is at work. {@link Files#walk} fails there when a file goes away under it. */
+/**
+ * Lists directories that a running server or tool is modifying, where {@link Files#walk} would fail if a file
+ * disappears.
+ */
 public final class LiveDirectory {
     private LiveDirectory() {}
 
-    /** All regular files below a directory, in any order, without those that go away meanwhile. None if there is no such directory. */
+    /**
+     * Returns all regular files below a directory, in no particular order, skipping any that disappear during the walk.
+     * Returns an empty list if the directory does not exist.
+     */
     public static List<Path> files(Path directory) throws IOException {
         List<Path> found = new ArrayList<>();
         Files.walkFileTree(directory, new Collector(found));

@@ -4,19 +4,19 @@ import java.security.SecureRandom;
 import java.util.SplittableRandom;
 
 /**
- * The source of random numbers for a test. {@link #announced(String)} prints the value, so that any run can be repeated
- * with {@code -Dkelp.seed=<value>} (the same on the command line of Maven).
+ * A test's source of randomness. {@link #announced(String)} prints the value, so that any run can be reproduced with
+ * {@code -Dkelp.seed=<value>}, which also works on the Maven command line.
  *
- * @param value the whole state: equal seeds give equal runs
+ * @param value the entire state: equal seeds produce equal runs
  */
 public record Seed(long value) {
-    /** System property that fixes the seed: a decimal number, or hexadecimal after {@code 0x}. */
+    /** System property that fixes the seed: a decimal number, or hexadecimal with a {@code 0x} prefix. */
     public static final String PROPERTY = "kelp.seed";
 
     /**
-     * The seed of {@value #PROPERTY}, or a fresh one; printed to standard output with the name of its user.
+     * Returns the seed from {@value #PROPERTY}, or a random one, and prints it to standard output with the given label.
      *
-     * @throws NumberFormatException if the property is set and is no number
+     * @throws NumberFormatException if the property is set but is not a number
      */
     public static Seed announced(String user) {
         String configured = System.getProperty(PROPERTY, "");
@@ -25,21 +25,21 @@ public record Seed(long value) {
         return seed;
     }
 
-    /** A new generator that starts at this seed. Not safe for use by several threads: {@link #derive} one for each. */
+    /** Returns a new generator with this seed. It is not thread-safe; {@link #derive} a seed for each thread. */
     public SplittableRandom random() {
         return new SplittableRandom(value);
     }
 
-    /** The seed of the {@code index}-th part of this run: independent of its siblings, the same in every run. */
+    /** Returns the {@code index}-th child seed, which is deterministic and independent of its siblings. */
     public Seed derive(long index) {
-        // The finisher of splitmix64 keeps neighbouring indices from giving overlapping streams.
+        // The splitmix64 finalizer keeps adjacent indices from producing overlapping streams.
         long z = value + (index + 1) * 0x9E3779B97F4A7C15L;
         z = (z ^ z >>> 30) * 0xBF58476D1CE4E5B9L;
         z = (z ^ z >>> 27) * 0x94D049BB133111EBL;
         return new Seed(z ^ z >>> 31);
     }
 
-    /** {@code length} bytes that depend on this seed alone; cheap enough to be made again for a comparison. */
+    /** Returns {@code length} bytes that depend only on this seed. Cheap enough to regenerate for comparisons. */
     public byte[] bytes(int length) {
         byte[] bytes = new byte[length];
         random().nextBytes(bytes);

@@ -10,24 +10,24 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Runs many independent rounds of a test, each with its own seed, on two threads or one. A normal build stops after a
- * number of rounds or {@link #BUDGET}, but runs at least a tenth of the rounds; the next build uses other seeds.
- * {@code -Dkelp.rounds=N} runs exactly this many, and with {@code -Dkelp.soak.minutes=N} each test runs new rounds for so
- * many minutes. A failure names seed and round, and {@code -Dkelp.seed=... -Dkelp.round=...} runs that round alone.
+ * Runs many independent, separately seeded rounds of a test on one or two threads. A normal build stops at the round
+ * limit or after {@link #BUDGET}, but always runs at least a tenth of the rounds; each build uses different seeds.
+ * {@code -Dkelp.rounds=N} runs exactly N rounds, and {@code -Dkelp.soak.minutes=N} runs each test for N minutes. A
+ * failure reports the seed and round, and {@code -Dkelp.seed=... -Dkelp.round=...} reruns just that round.
  */
 public final class SeededRounds {
-    /** System property: minutes that each test runs, instead of a fixed number of rounds. */
+    /** System property: number of minutes to run each test, instead of a fixed number of rounds. */
     public static final String MINUTES_PROPERTY = "kelp.soak.minutes";
 
     /** System property: exact number of rounds, without a time budget. */
     public static final String ROUNDS_PROPERTY = "kelp.rounds";
 
-    /** System property: the only round to run. */
+    /** System property: a single round to run. */
     public static final String ROUND_PROPERTY = "kelp.round";
 
     /**
-     * Processor time of a test in a normal build; not elapsed time, so that a busy machine runs as many rounds as an
-     * idle one.
+     * CPU time budget per test in a normal build. CPU time is used rather than wall-clock time, so that a busy machine
+     * runs as many rounds as an idle one.
      */
     static final Duration BUDGET = Duration.ofSeconds(12);
 
@@ -41,23 +41,23 @@ public final class SeededRounds {
     /** The body of one round. */
     @FunctionalInterface
     public interface Round {
-        /** Runs one round; must be safe to run in parallel with others. */
+        /** Runs one round. Must be safe to run concurrently with other rounds. */
         void run(Seed seed) throws Exception;
     }
 
     /**
-     * Runs the rounds; returns when all are done or the budget is used up.
+     * Runs rounds until all are done or the budget is exhausted.
      *
-     * @param user name of the test
+     * @param testName the name of the test
      * @param rounds maximum number of rounds in a normal build
-     * @return number of completed rounds
-     * @throws AssertionError with the cause of the first round that failed
+     * @return the number of completed rounds
+     * @throws AssertionError wrapping the failure of the first round that failed
      */
     public static long run(String user, long rounds, Round round) {
         return run(user, rounds, THREADS, BUDGET, round);
     }
 
-    /** The same on one thread, for rounds that must not run in parallel. */
+    /** Like {@link #run(String, long, Round)}, but on one thread, for rounds that must not run concurrently. */
     public static long runInTurn(String user, long rounds, Round round) {
         return run(user, rounds, 1, BUDGET, round);
     }

@@ -8,9 +8,9 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Gives a {@link TestDirectory} to every method that asks for one ({@code @ExtendWith(TestDirectories.class)}): a test
- * method gets its own, {@code @BeforeAll} one for all tests of the class. It is deleted when all of its tests passed, and
- * kept and named when one failed.
+ * Injects a {@link TestDirectory} into any method that declares one ({@code @ExtendWith(TestDirectories.class)}). Each
+ * test method gets a separate directory, and a {@code @BeforeAll} method gets one for the whole class. The directory is
+ * deleted if all its tests pass; otherwise it is kept and its path is printed.
  */
 public final class TestDirectories implements ParameterResolver, AfterEachCallback {
     private static final String FAILED_IN = "a test failed in ";
@@ -37,16 +37,16 @@ public final class TestDirectories implements ParameterResolver, AfterEachCallba
         test.getParent().ifPresent(parent -> parent.getStore(NAMESPACE).put(FAILED_IN + parent.getUniqueId(), true));
     }
 
-    /** A test that was aborted because its assumptions do not hold has not failed. */
+    /** Returns whether the test failed. A test aborted by an unmet assumption does not count. */
     private static boolean failed(ExtensionContext test) {
         return test.getExecutionException().filter(thrown -> !(thrown instanceof TestAbortedException)).isPresent();
     }
 
-    /** JUnit closes the objects in its store at the end of the test; only then is the result known. */
+    /** JUnit closes stored objects at the end of the test, which is when the result is known. */
     private record Closing(TestDirectory directory, ExtensionContext test) implements AutoCloseable {
         @Override
         public void close() {
-            // A lookup in a store includes its parents, so the key contains the id of the test.
+            // Store lookups include parent contexts, so the key contains the test's id.
             boolean inside = test.getStore(NAMESPACE).get(FAILED_IN + test.getUniqueId()) != null;
             if (inside || failed(test)) directory.keep();
             directory.close();

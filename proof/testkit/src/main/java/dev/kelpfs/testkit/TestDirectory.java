@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A fresh directory for one test. {@link #close()} deletes it, unless {@link #keep()} was called because the test
- * failed; then it stays and its path is printed. {@link TestDirectories} does both for JUnit tests.
+ * failed, in which case its path is printed instead. {@link TestDirectories} automates this for JUnit tests.
  */
 public final class TestDirectory implements AutoCloseable {
     private static final int MAX_TRIES = 50;
@@ -28,7 +28,7 @@ public final class TestDirectory implements AutoCloseable {
         this.path = path;
     }
 
-    /** Makes {@code <temporary directory>/kelp-<name>-<random>}. */
+    /** Creates {@code <temporary directory>/kelp-<name>-<random>}. */
     public static TestDirectory create(String name) {
         try {
             return new TestDirectory(Files.createTempDirectory("kelp-" + name.replaceAll("[^A-Za-z0-9.-]+", "-") + "-"));
@@ -37,12 +37,12 @@ public final class TestDirectory implements AutoCloseable {
         }
     }
 
-    /** The directory itself, absolute. */
+    /** Returns the directory's absolute path. */
     public Path path() {
         return path;
     }
 
-    /** A path below it; nothing is created. */
+    /** Resolves a path inside the directory without creating it. */
     public Path resolve(String relative) {
         return path.resolve(relative);
     }
@@ -65,7 +65,10 @@ public final class TestDirectory implements AutoCloseable {
         }
     }
 
-    /** Threads and processes that were told to end may still write a last file into a directory that is just empty. */
+    /**
+     * Deletes the tree with retries, because threads and processes that are shutting down may still write to a
+     * directory that was just emptied.
+     */
     private void deleteAll() throws IOException {
         for (int tries = 1;; tries++) {
             try {
@@ -81,7 +84,7 @@ public final class TestDirectory implements AutoCloseable {
     private static final class Deleter extends SimpleFileVisitor<Path> {
         @Override
         public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-            // Tests remove permissions to provoke errors; restore them, so that the content can be deleted.
+            // Tests remove permissions to provoke errors; restore them so that the contents can be deleted.
             directory.toFile().setWritable(true);
             directory.toFile().setExecutable(true);
             return FileVisitResult.CONTINUE;
@@ -93,7 +96,7 @@ public final class TestDirectory implements AutoCloseable {
             return FileVisitResult.CONTINUE;
         }
 
-        /** A process that was told to end may still delete files of its own. */
+        /** Ignores missing files, because a process that is shutting down may still be deleting its own. */
         @Override
         public FileVisitResult visitFileFailed(Path file, IOException failed) throws IOException {
             if (failed instanceof NoSuchFileException) return FileVisitResult.CONTINUE;

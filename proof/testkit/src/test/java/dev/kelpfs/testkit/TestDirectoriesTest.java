@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** Runs classes whose tests fail on purpose, and looks at what is left of their directories. */
+/** Runs test classes that fail on purpose and checks which of their directories remain. */
 class TestDirectoriesTest {
     private static final Map<String, Path> GIVEN = new TreeMap<>();
     private static boolean deliberate;

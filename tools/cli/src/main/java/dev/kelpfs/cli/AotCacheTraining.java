@@ -24,11 +24,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The training run for the JVM's start-up cache, which the launcher makes once after a build. It starts servers in
- * empty directories, first one of each kind and then three masters, stores, reads and deletes some files, and restarts
- * them; or it runs the small commands. Not a sub-command; only the launcher calls it.
+ * Training run for the JVM's AOT cache, which the launcher creates once after each build. In server mode it starts
+ * servers in empty directories (first one of each type, then three masters), stores, reads and deletes some files, and
+ * restarts them. In tools mode it runs the short-lived commands. This is not a subcommand; only the launcher calls it.
  *
- * <p>Arguments: {@code server <empty directory>}, or {@code tools}.
+ * <p>Arguments: {@code server <empty directory>} or {@code tools}.
  */
 public final class AotCacheTraining {
     private static final int GRPC_DISTANCE = 10_000;
@@ -52,7 +52,7 @@ public final class AotCacheTraining {
             }
         } catch (Throwable failed) {
             failed.printStackTrace();
-            // Servers that still run would keep this process alive and block the build.
+            // Running servers would keep this process alive and block the build.
             Runtime.getRuntime().halt(ExitCode.FAILED.number());
         }
         System.exit(ExitCode.OK.number());
@@ -75,7 +75,7 @@ public final class AotCacheTraining {
         }
     }
 
-    /** First everything in one process, then three masters with a volume server, to load the code that coordinates them. */
+    /** Runs an all-in-one server, then three masters with a volume server to load the coordination code. */
     private static void server(Path directory) throws Exception {
         List<Integer> ports = freePorts(MASTERS + 3);
         int volumePort = ports.get(MASTERS);
@@ -105,16 +105,16 @@ public final class AotCacheTraining {
             members.put(port, List.of("master", "-ip=localhost", "-mdir=" + own, "-port=" + port, "-peers=" + peers));
         }
         together(members, volume);
-        // Restarts on the same directories, to load the code that reads logs and volumes.
+        // Restart on the same directories to load the code that reads logs and volumes.
         together(members, volume);
-        // Runs the steps of a normal start that the training replaces; signals no longer matter here.
+        // Exercise the normal startup steps that training stubs out. Signals no longer matter at this point.
         new TextFiles();
         new ProcessSignals().take(() -> { });
     }
 
     /**
-     * Runs masters, given by port, and a volume server that stops after them. The leader stops first, so that another
-     * one takes over.
+     * Runs the masters, keyed by port, and a volume server that stops last. The leader stops first, to trigger a
+     * failover.
      */
     private static void together(Map<Integer, List<String>> masters, List<String> volume) throws Exception {
         Map<Integer, Running> members = new LinkedHashMap<>();
@@ -131,12 +131,12 @@ public final class AotCacheTraining {
         }
     }
 
-    /** A context without the environment and configuration files of the user who builds. */
+    /** Creates a context that ignores the build user's environment and configuration files. */
     private static ProcessContext context(Signals signals) {
         return Main.context(Map.of(), file -> Optional.empty(), signals);
     }
 
-    /** Free HTTP ports whose gRPC ports are free too. */
+    /** Returns free HTTP ports whose gRPC ports are also free. */
     private static List<Integer> freePorts(int count) throws IOException {
         Set<Integer> found = new LinkedHashSet<>();
         for (int i = 0; i < PORT_TRIES && found.size() < count; i++) {
@@ -159,7 +159,7 @@ public final class AotCacheTraining {
         }
     }
 
-    /** A server in this process, until it is stopped. */
+    /** An in-process server that runs until it is stopped. */
     private static final class Running {
         private final Switch signals = new Switch();
         private final ExecutorService own = Executors.newSingleThreadExecutor();
@@ -177,13 +177,13 @@ public final class AotCacheTraining {
         }
     }
 
-    /** Signals that only this program sends. */
+    /** Signals that are raised only programmatically. */
     private static final class Switch implements Signals {
         private final CountDownLatch stopping = new CountDownLatch(1);
 
         @Override
         public boolean take(Runnable reload) {
-            // INT and TERM end a training at once; nothing of it is worth keeping.
+            // Leave INT and TERM at their defaults: they abort the training run, which has nothing worth saving.
             return true;
         }
 

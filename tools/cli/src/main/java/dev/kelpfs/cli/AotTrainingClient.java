@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Stores, reads and deletes small files as curl does, for {@link AotCacheTraining}. */
+/** Stores, reads and deletes small files the way curl does, for {@link AotCacheTraining}. */
 final class AotTrainingClient {
     /**
-     * Enough to run every code path several times; with more, the JVM would take the code for hot and compile it at
-     * each start.
+     * Enough to exercise every code path several times. With more, the JVM would treat the code as hot and compile it
+     * on every start.
      */
     private static final int ROUNDS = 40;
 
@@ -35,7 +35,7 @@ final class AotTrainingClient {
                 useFiles();
                 return;
             } catch (IOException hungUp) {
-                // On a busy machine another master may take over, and connections may time out.
+                // On a busy machine, the leader may change and connections may time out.
                 last = hungUp;
             }
         }
@@ -52,7 +52,7 @@ final class AotTrainingClient {
         }
     }
 
-    /** Stores, lists, reads and deletes some files by name: at the filer, and as objects. */
+    /** Stores, lists, reads and deletes some files by path, both on the filer and as S3 objects. */
     static void useNames(int filerPort, int gatewayPort) throws IOException, InterruptedException {
         try (TrainingConnection filer = connect(filerPort); TrainingConnection gateway = connect(gatewayPort)) {
             gateway.call("PUT", "/training", "", "");
@@ -68,7 +68,7 @@ final class AotTrainingClient {
         }
     }
 
-    /** Connects as soon as the server, which another thread starts, listens. */
+    /** Connects as soon as the server, which is starting on another thread, is listening. */
     private static TrainingConnection connect(int port) throws IOException, InterruptedException {
         IOException last = new IOException("nothing is listening on port " + port);
         for (int i = 0; i < CONNECT_TRIES; i++) {
@@ -82,26 +82,29 @@ final class AotTrainingClient {
         throw last;
     }
 
-    /** The first of as many file ids as asked for, whose keys follow one another. */
+    /** Assigns {@code count} file ids with consecutive keys, and returns the first. */
     String assign(int count) throws IOException {
         try (TrainingConnection master = new TrainingConnection(masterPort)) {
             return find(FILE_ID, master.call("GET", "/dir/assign?count=" + count, "", ""));
         }
     }
 
-    /** HTTP port of a volume server. */
+    /** Returns a volume server's HTTP port. */
     int volumePort() throws IOException, InterruptedException {
         return Integer.parseInt(find(URL, firstAssign()));
     }
 
-    /** HTTP port of the leader. */
+    /** Returns the leader's HTTP port. */
     int leaderPort() throws IOException, InterruptedException {
         try (TrainingConnection master = new TrainingConnection(masterPort)) {
             return Integer.parseInt(ask(master, "/cluster/status", LEADER));
         }
     }
 
-    /** Repeats a request until the answer matches the pattern: on a busy machine the leader may change at any moment. */
+    /**
+     * Repeats a request until the response matches the pattern, because the leader can change at any time on a busy
+     * machine.
+     */
     private static String ask(TrainingConnection master, String path, Pattern wanted) throws IOException, InterruptedException {
         String answer = master.call("GET", path, "", "");
         for (int i = 0; i < CONNECT_TRIES && !wanted.matcher(answer).find(); i++) {
@@ -128,7 +131,7 @@ final class AotTrainingClient {
         if (number % 8 == 0) volume.call("DELETE", "/" + id, "", "");
     }
 
-    /** Asks until the server, which another thread starts, answers with an id. */
+    /** Retries until the server, which is starting on another thread, assigns an id. */
     private String firstAssign() throws IOException, InterruptedException {
         IOException last = new IOException("the master did not assign a file id");
         for (int i = 0; i < CONNECT_TRIES; i++) {

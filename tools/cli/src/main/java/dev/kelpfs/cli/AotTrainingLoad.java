@@ -13,13 +13,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Sends the most frequent small requests so often that the JVM takes their code for hot, for {@link AotCacheTraining}. The start-up cache
- * keeps what the JVM learns about that code, and each server has it compiled from its first requests on.
+ * Sends the most common small requests often enough for the JVM to treat their code as hot, for
+ * {@link AotCacheTraining}. The AOT cache stores the resulting profiles, so each server compiles that code from its
+ * first requests.
  */
 final class AotTrainingLoad {
-    /** The launcher has the optimizing compiler take what was called 7,000 times; it is some seconds behind. */
+    /** The launcher sets the optimizing compiler's threshold to 7,000 calls, and compilation lags by a few seconds. */
     private static final int REQUESTS = 12_000;
-    /** For each kind of request: a slow machine learns less, but does not work for ever. */
+    /** Time limit per request type. A slow machine collects less profile data but still finishes. */
     private static final Duration LIMIT = Duration.ofSeconds(40);
     private static final int CONNECTIONS = 8;
     private static final String CONTENT = "x".repeat(1024);
@@ -31,12 +32,12 @@ final class AotTrainingLoad {
 
     private AotTrainingLoad() {}
 
-    /** One request over a connection that is the sender's own; numbers differ from request to request. */
+    /** One request on the sender's dedicated connection. Each request has a distinct number. */
     private interface Request {
         boolean succeeds(TrainingConnection connection, int number) throws IOException;
     }
 
-    /** Uploads and reads by file id. */
+    /** Uploads and reads files by id. */
     static void useFiles(AotTrainingClient master) throws IOException, InterruptedException, ExecutionException {
         int port = master.volumePort();
         List<String> ids = new ArrayList<>();
@@ -49,7 +50,7 @@ final class AotTrainingLoad {
         repeat(port, stored, (volume, number) -> volume.succeeds("GET", file(ids, number), "", ""));
     }
 
-    /** Uploads and reads by path: at a filer, or as objects in a bucket. */
+    /** Uploads and reads files by path, either on a filer or as objects in a bucket. */
     static void useNames(int port) throws InterruptedException, ExecutionException {
         int stored = repeat(port, REQUESTS, (server, number) -> server.succeeds("PUT", path(number), BINARY, CONTENT));
         repeat(port, stored, (server, number) -> server.succeeds("GET", path(number), "", ""));
@@ -59,7 +60,11 @@ final class AotTrainingLoad {
         return "/training/" + number % 100 + "/" + number;
     }
 
-    /** @param firsts ids of which each stands for as many as were assigned with it; their keys follow one another */
+    /**
+     * Returns the path for a request number.
+     *
+     * @param firstIds the first id of each assigned range of consecutive keys
+     */
     private static String file(List<String> firsts, int number) {
         String id = firsts.get(number % CONNECTIONS);
         int comma = id.indexOf(',');
@@ -69,10 +74,10 @@ final class AotTrainingLoad {
     }
 
     /**
-     * Sends requests with all numbers below a limit, until the time is over.
+     * Sends a request for each number below a limit, or until time runs out.
      *
-     * @return the first number that was left out, or the limit
-     * @throws IllegalStateException if more than a few failed, so that there is nothing to learn
+     * @return the first number that was not sent, or the limit
+     * @throws IllegalStateException if too many requests failed for the profile to be useful
      */
     private static int repeat(int port, int limit, Request request) throws InterruptedException, ExecutionException {
         Ticker ticker = Ticker.system();

@@ -43,7 +43,7 @@ import dev.kelpfs.cli.sync.FilerSyncVerifyCommand;
 import dev.kelpfs.cli.version.VersionCommand;
 import java.util.List;
 
-/** All sub-commands, in the order in which help lists them. Source: docs/protocol/command-line.md, Commands. */
+/** All subcommands, in the order in which help lists them. Source: docs/protocol/command-line.md, Commands. */
 final class Commands {
     private Commands() {}
 

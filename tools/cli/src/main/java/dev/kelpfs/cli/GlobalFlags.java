@@ -4,7 +4,7 @@ import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import java.util.List;
 
-/** The flags in front of the sub-command. Source: docs/protocol/command-line.md, Global flags and logging. */
+/** Flags that precede the subcommand. Source: docs/protocol/command-line.md, Global flags and logging. */
 final class GlobalFlags {
     static final FlagTable TABLE = FlagTable.global(List.of(
             Flag.integer("v", 0, "log verbosity, 0 to 4"),

@@ -11,17 +11,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The texts that {@code help}, {@code -h} and a wrong command line print. */
+/** Help and usage text, printed by {@code help}, by {@code -h} and after a usage error. */
 final class HelpText {
     static final String NAME = "help";
 
     private static final Set<String> ALL = Set.of("-all", "--all");
-    /** What most people look for. The list has a line for each, and only the names of the others, so that it fits a screen. */
+    /**
+     * The most commonly used commands. The overview gives each a summary line and lists only the names of the rest, so
+     * that it fits on one screen.
+     */
     private static final Set<String> COMMON = Set.of(
             "mini", "server", "master", "volume", "filer", "s3", "mount", "upload", "download", "filer.copy", "admin", "shell", "why",
             "filer.sync", "filer.backup", "cluster.backup", "cluster.restore", "fix", "compact", "export", "version");
     private static final int LINE_LENGTH = 100;
-    /** The commands of each task. */
+    /** Commands grouped by task. */
     private static final Map<String, List<String>> TASKS = tasks();
 
     private final List<Command> commands;
@@ -30,24 +33,24 @@ final class HelpText {
         this.commands = commands;
     }
 
-    /** The text of {@code weed} without arguments. */
+    /** Returns the text printed by {@code weed} without arguments. */
     String usage() {
         return list(false);
     }
 
-    /** The text that follows the error for a wrong flag in front of the command. */
+    /** Returns the text printed after an invalid global flag. */
     static String globalFlags() {
         return "Global flags (before the command):\n" + FlagUsage.of(GlobalFlags.TABLE);
     }
 
-    /** The text that follows the error for a wrong flag of a command. */
+    /** Returns the text printed after an invalid command flag. */
     String usage(Command command) {
         return "Example: weed " + example(command) + "\n"
                 + "Default Usage:\n" + flags(command, false)
                 + "Description:\n" + description(command);
     }
 
-    /** Runs the command {@code help}. */
+    /** Runs the {@code help} command. */
     ExitCode run(List<String> arguments, PrintStream out, PrintStream err) {
         boolean showsAll = arguments.stream().anyMatch(ALL::contains);
         List<String> topics = arguments.stream().filter(argument -> !ALL.contains(argument)).toList();
@@ -86,7 +89,7 @@ final class HelpText {
         err.flush();
     }
 
-    /** All flags, or the common ones and how to see the others. */
+    /** Returns all flags, or the common ones with a hint on how to list the rest. */
     private static String flags(Command command, boolean showsAll) {
         if (showsAll || command.commonFlags().isEmpty()) return FlagUsage.withoutOptions(command.flags());
         return FlagUsage.of(command.flags(), command.commonFlags()) + "\n  These are the most common flags. Run 'weed help " + command.name() + " -all' to list all flags.\n";
@@ -133,7 +136,7 @@ final class HelpText {
         return "  " + command.description().strip().replace("\n", "\n  ").replace("\n  \n", "\n\n") + "\n";
     }
 
-    /** The commands that a task is about, in the order of the list. */
+    /** Returns the commands for each task, in display order. */
     static Map<String, List<String>> tasks() {
         Map<String, List<String>> tasks = new LinkedHashMap<>();
         tasks.put("Run on a single machine", List.of("mini", "server"));

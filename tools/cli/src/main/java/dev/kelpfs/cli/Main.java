@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Entry point of the process. Creates the real clock, files, signals and streams that commands use. */
+/** Process entry point. Creates the real clock, file access, signals and streams that commands use. */
 public final class Main {
     private Main() {}
 
@@ -30,7 +30,7 @@ public final class Main {
         System.exit(new Weed(Commands.all(), context).run(List.of(arguments)).number());
     }
 
-    /** The context of this machine; the parameters are what a training run replaces. */
+    /** Creates the context for this machine. The parameters are the parts that a training run replaces. */
     static ProcessContext context(Map<String, String> environment, TextFileReader files, Signals signals) {
         Terminals terminals = new ProcessTerminals();
         OutputStream err = new FileOutputStream(FileDescriptor.err);
@@ -53,13 +53,13 @@ public final class Main {
                 signals);
     }
 
-    /** Objects of which a process has one, created at the first use. */
+    /** Process-wide singletons, created lazily. */
     private static final class Machine {
         static final Disk DISK = RealDisk.create();
         static final SecureRandom RANDOM = new SecureRandom();
     }
 
-    /** Text is UTF-8 whatever the locale, as log collectors expect. */
+    /** Always writes UTF-8, regardless of the locale, as log collectors expect. */
     private static PrintStream utf8(OutputStream target) {
         return new PrintStream(target, true, StandardCharsets.UTF_8);
     }

@@ -9,8 +9,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The signals of this process. Uses {@code sun.misc.Signal}, the only way to exit with 0 on TERM and to continue after
- * HUP; by reflection, because the compiler warns of every direct use. Safe for all threads.
+ * Handles this process's signals. Uses {@code sun.misc.Signal}, the only way to exit with 0 on TERM and to survive HUP.
+ * It is called reflectively, because the compiler warns about every direct use. Thread-safe.
  */
 final class ProcessSignals implements Signals {
     private static final int STATUS_AFTER_TIMEOUT = 1;
@@ -38,13 +38,17 @@ final class ProcessSignals implements Signals {
         return stopping.await(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Stops in order at the first signal, and at once at the second; acknowledged data is on disk already. */
+    /** Shuts down gracefully on the first signal and halts on the second. Acknowledged data is already on disk. */
     private void stopOrHalt() {
         if (stopping.getCount() == 0) Runtime.getRuntime().halt(STATUS_AFTER_TIMEOUT);
         stop();
     }
 
-    /** @return false if the process was started with the signal ignored, which the JVM does not change */
+    /**
+     * Installs a signal handler.
+     *
+     * @return false if the process was started with the signal ignored, which the JVM does not override
+     */
     private static boolean handle(String name, Runnable action) {
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");
@@ -63,7 +67,7 @@ final class ProcessSignals implements Signals {
             Object before = signal.getMethod("handle", signal, handler).invoke(null, taken, proxy);
             return before != handler.getField("SIG_IGN").get(null);
         } catch (InvocationTargetException refused) {
-            // The JVM or the system reserves this signal; it keeps its default effect.
+            // The JVM or the OS reserves this signal, so it keeps its default action.
             return true;
         } catch (ReflectiveOperationException gone) {
             throw new IllegalStateException("sun.misc.Signal is not available in this Java runtime; JDK 25 is required", gone);

@@ -8,8 +8,8 @@ import java.lang.invoke.MethodHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the C library whether a stream is a terminal. {@code System.console()} covers stdin and stdout together and not
- * stderr, where progress is shown.
+ * Uses libc to check whether a stream is a terminal. {@code System.console()} only covers stdin and stdout together,
+ * and not stderr, where progress is shown.
  */
 final class ProcessTerminals implements Terminals {
     @Override
@@ -23,7 +23,7 @@ final class ProcessTerminals implements Terminals {
         }
     }
 
-    /** Linked at the first use, because most commands never need it. */
+    /** Linked lazily, because most commands never need it. */
     private static final class Native {
         static final @Nullable MethodHandle ISATTY = link();
 

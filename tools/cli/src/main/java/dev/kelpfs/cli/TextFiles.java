@@ -8,7 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Reads small text files of this machine: options and configuration. */
+/** Reads small local text files, such as options and configuration files. */
 final class TextFiles implements TextFileReader {
     private static final long MAX_BYTES = 16 << 20;
 

@@ -7,7 +7,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** One kept-alive connection of {@link AotCacheTraining}; understands answers with a length or in chunks. */
+/** A keep-alive connection for {@link AotCacheTraining}. Supports fixed-length and chunked responses. */
 final class TrainingConnection implements AutoCloseable {
     private final Socket socket;
     private final InputStream in;
@@ -35,7 +35,7 @@ final class TrainingConnection implements AutoCloseable {
         return chunked ? chunks() : new String(in.readNBytes(length), StandardCharsets.UTF_8);
     }
 
-    /** The same. @return whether the answer was a success */
+    /** Like {@link #call}, but returns whether the response status was 2xx. */
     boolean succeeds(String method, String path, String headers, String body) throws IOException {
         call(method, path, headers, body);
         return status.startsWith("HTTP/1.1 2");

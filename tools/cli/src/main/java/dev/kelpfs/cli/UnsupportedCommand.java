@@ -7,7 +7,7 @@ import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.flags.FlagTable;
 import java.util.List;
 
-/** A sub-command of SeaweedFS that is not built yet, reported as such and not as unknown. */
+/** A SeaweedFS subcommand that is not supported yet, and is reported as unsupported rather than unknown. */
 record UnsupportedCommand(String name, String summary) implements Command {
     @Override
     public String example() {

@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * One run of {@code weed [global flags] command [flags] [arguments]}: reads the global flags, sets logging up, finds the
- * command, reads its flags, runs it. Source: docs/protocol/command-line.md, Invocation.
+ * One invocation of {@code weed [global flags] command [flags] [arguments]}: parses the global flags, sets up logging,
+ * looks up the command, parses its flags, and runs it. Source: docs/protocol/command-line.md, Invocation.
  */
 final class Weed {
     private final List<Command> commands;
@@ -60,7 +60,10 @@ final class Weed {
         };
     }
 
-    /** SeaweedFS ignores such arguments, and with them all flags that follow: {@code -filer false -dir=/data} starts a filer in /tmp. */
+    /**
+     * Returns the error for unexpected positional arguments. SeaweedFS ignores them along with all subsequent flags, so
+     * {@code -filer false -dir=/data} starts a filer in /tmp.
+     */
     private static String surplus(Command command, List<String> arguments) {
         return "weed " + command.name() + " takes only flags, got \"" + String.join(" ", arguments) + "\"; write values as -name=value";
     }
@@ -98,7 +101,7 @@ final class Weed {
     private ExitCode usage(List<String> lines, String text) {
         lines.forEach(context.err()::println);
         context.err().print(text);
-        // The flags of a command fill several screens, so the error is repeated at the end.
+        // A command's flags fill several screens, so repeat the error at the end.
         boolean usagePrinted = !lines.isEmpty() && !text.isEmpty();
         if (usagePrinted) context.err().println("\nweed: " + String.join("; ", lines));
         context.err().flush();

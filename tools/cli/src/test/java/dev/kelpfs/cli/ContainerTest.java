@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The entry point of the container image, with a program {@code weed} that only prints its arguments. */
+/** Tests the container image's entry point with a stub {@code weed} that only prints its arguments. */
 class ContainerTest {
     private static final Path SCRIPT = Path.of("").toAbsolutePath().getParent().getParent().resolve("container/entrypoint.sh");
 
@@ -32,12 +32,12 @@ class ContainerTest {
     @BeforeAll
     static void layOut() throws IOException {
         Path weed = Files.writeString(programs.resolve("weed"), "#!/bin/sh\necho \"$*\"\ncase $* in shell*) cat ;; esac\n");
-        // A copy, because the directory of the sources may be closed to other users.
+        // Use a copy, because other users may not have access to the source directory.
         Path script = Files.copy(SCRIPT, programs.resolve("entrypoint.sh"));
         for (Path each : List.of(programs, weed, script)) Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
-    /** Not as root, because the script would then change the owner of /data. */
+    /** Runs the entry point as a non-root user; as root, the script would change the owner of /data. */
     private static String run(String arguments, Map<String, String> environment) throws IOException, InterruptedException {
         boolean isRoot = System.getProperty("user.name").equals("root");
         assumeTrue(!isRoot || Files.isExecutable(Path.of("/usr/bin/setpriv")), "running as root requires setpriv (util-linux)");

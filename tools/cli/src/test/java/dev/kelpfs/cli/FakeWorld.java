@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/** A process context in memory: tests can read the output and set files and variables. */
+/** In-memory process context. Tests can set files and environment variables and read the output. */
 public final class FakeWorld {
     public final Map<String, String> environment = new HashMap<>();
     public final Map<String, String> textFiles = new HashMap<>();
@@ -31,9 +31,9 @@ public final class FakeWorld {
     public String in = "";
     public boolean onTerminal;
     public Ticker ticker = Ticker.system();
-    /** The time of what shows progress. It stands still, because a slow machine would print more than others. */
+    /** Ticker for progress output. Frozen, because a slow machine would otherwise print more than a fast one. */
     public Ticker progressTicker = () -> 0;
-    /** Nothing can be written to stdout, as if it were a file on a full disk. */
+    /** Makes writes to stdout fail, as if it were a file on a full disk. */
     public boolean stdoutIsFull;
     public Path home = Path.of("/home/kim");
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -50,7 +50,7 @@ public final class FakeWorld {
                 new NoSignals());
     }
 
-    /** {@code weed} with these arguments. */
+    /** Runs {@code weed} with the given arguments. */
     public ExitCode run(String... arguments) {
         return new Weed(Commands.all(), context()).run(List.of(arguments));
     }
@@ -84,12 +84,12 @@ public final class FakeWorld {
 
         @Override
         public void stop() {
-            // Nobody waits.
+            // No waiter to wake up.
         }
 
         @Override
         public void awaitStop() {
-            // A server that is asked to stop as soon as it has started.
+            // Simulates a server that is told to stop as soon as it has started.
         }
 
         @Override

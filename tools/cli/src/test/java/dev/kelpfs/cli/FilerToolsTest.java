@@ -13,7 +13,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Files and directories are copied to a filer and read back by {@code weed filer.copy} and {@code weed filer.cat}. */
+/**
+ * Tests copying files and directories to a filer with {@code weed filer.copy} and reading them back with
+ * {@code weed filer.cat}.
+ */
 @ExtendWith(TestDirectories.class)
 class FilerToolsTest {
     private FakeWorld world = new FakeWorld();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Servers tell administrators their flags, so somebody must have thought about each that may hold a secret. */
+/** Servers expose their flags to administrators, so every flag that may hold a secret must be explicitly classified. */
 class FlagSecrecyTest {
     private static final Pattern SOUNDS_SECRET =
             Pattern.compile("key|secret|password|passphrase|token|credential|auth|login|jwt|private", Pattern.CASE_INSENSITIVE);

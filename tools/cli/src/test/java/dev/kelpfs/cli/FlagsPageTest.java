@@ -16,7 +16,10 @@ import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/flags.md} says what the declarations of flags and keys say. With {@code KELP_WRITE_DOCS=1} it is written anew. */
+/**
+ * Checks that {@code docs/flags.md} matches the flag and key declarations. Set {@code KELP_WRITE_DOCS=1} to regenerate
+ * it.
+ */
 class FlagsPageTest {
     private static final Path PAGE = Path.of("").toAbsolutePath().getParent().getParent().resolve("docs/flags.md");
 

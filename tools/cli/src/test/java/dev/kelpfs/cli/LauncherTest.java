@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script {@code weed} with a fake JDK and a fake Maven that only record their arguments. */
+/** Tests the {@code weed} launcher script with a fake JDK and a fake Maven that only record their arguments. */
 class LauncherTest {
     private static final long LIMIT_SECONDS = 60;
 
@@ -255,7 +255,7 @@ class LauncherTest {
         assertThat(run(Map.of(), "version").output()).contains("-XX:AOTCache=");
     }
 
-    /** Waits until the processes in the background have left: each holds its build as long as it works. */
+    /** Waits for the background processes to exit. Each holds a lock on its build while it runs. */
     @AfterEach
     void awaitCaches() throws Exception {
         if (!Files.exists(root.resolve(".weed"))) return;

@@ -14,7 +14,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/rights.md} says what the tables say that servers hold. With {@code KELP_WRITE_DOCS=1} it is written anew. */
+/**
+ * Checks that {@code docs/rights.md} matches the servers' permission tables. Set {@code KELP_WRITE_DOCS=1} to
+ * regenerate it.
+ */
 class RightsPageTest {
     private static final Path PAGE = Path.of("").toAbsolutePath().getParent().getParent().resolve("docs/rights.md");
     private static final int MEBIBYTE = 1 << 20;
@@ -93,7 +96,7 @@ class RightsPageTest {
         return method.maxMessageBytes() == 4 * MEBIBYTE ? name : name + " " + method.maxMessageBytes() / MEBIBYTE;
     }
 
-    /** As in the API reference: GET_OBJECT is GetObject. */
+    /** Returns the name used in the API reference, such as GetObject for GET_OBJECT. */
     private static String name(S3Operation operation) {
         return Arrays.stream(operation.name().split("_")).map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining());

@@ -8,9 +8,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A new command by which programs change files needs a door in the table of {@link dev.kelpfs.cli.rules.RulesTest}. */
+/**
+ * Checks that every command through which clients modify files has a protocol adapter in the matrix of
+ * {@link dev.kelpfs.cli.rules.RulesTest}.
+ */
 class RuledCommandsTest {
-    /** Each has a door there, or changes files by one of them: most by the client library. */
+    /**
+     * Commands that have their own adapter, or that modify files through a covered protocol (usually the client
+     * library).
+     */
     private static final Set<String> CHANGE_FILES = Set.of(
             "mini", "server", "filer", "s3", "s3.rewrap", "webdav", "sftp", "mount", "fuse", "shell", "filer.copy", "filer.sync",
             "filer.backup", "filer.replicate", "filer.remote.sync", "filer.remote.gateway", "filer.import", "filer.migrate", "admin");

@@ -29,13 +29,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every command of {@code weed} against a master and a filer that accept connections and never answer. All run in parallel. For the
- * commands of the shell see SilentServersTest.
+ * Runs every {@code weed} command, in parallel, against a master and a filer that accept connections but never respond.
+ * For shell commands, see UnresponsiveServersTest.
  */
 class SilentClusterTest {
     private static final Duration LIMIT = Duration.ofSeconds(180);
 
-    /** Arguments of each tool that talks to servers. SILENT is the address, FILE a file, and HERE its directory. */
+    /**
+     * Arguments for each tool that talks to servers. SILENT is replaced with the address, FILE with a file, and HERE
+     * with its directory.
+     */
     private static final Map<String, List<String>> TOOLS = Map.ofEntries(
             entry("backup", List.of("-master=SILENT", "-volumeId=3", "-dir=/")),
             entry("benchmark", List.of("-master=SILENT", "-n=1", "-c=1")),
@@ -52,7 +55,7 @@ class SilentClusterTest {
             entry("upload", List.of("-master=SILENT", "FILE")),
             entry("why", List.of("-filer=SILENT", "-path=a")));
 
-    /** Programs that run until they are stopped: they say for whom they wait. */
+    /** Commands that run until stopped. They must report which server they are waiting for. */
     private static final Map<String, List<String>> FOLLOWERS = Map.of(
             "filer.backup", List.of("-filer=SILENT"),
             "filer.meta.backup", List.of("-filer=SILENT", "-config=HERE/filer.toml", "-defaultStoreDir=HERE"),
@@ -61,7 +64,7 @@ class SilentClusterTest {
             "filer.replicate", List.of(),
             "filer.sync", List.of("-a=SILENT", "-b=SILENT"));
 
-    /** Servers wait for others, too; system tests start them in any order. */
+    /** Servers also wait for each other; the system tests start them in any order. */
     private static final Set<String> SERVERS = Set.of(
             "mini", "server", "master", "master.follower", "volume", "filer", "s3", "webdav", "sftp", "mount", "fuse", "admin");
 
@@ -87,7 +90,7 @@ class SilentClusterTest {
         threads.shutdownNow();
         http.close();
         grpc.close();
-        // What they still say should not come between the lines of the next test.
+        // Keep their remaining output from interleaving with the next test's.
         threads.awaitTermination(10, TimeUnit.SECONDS);
     }
 

@@ -130,7 +130,10 @@ class WeedTest {
         assertThat(run("version", "please")).isEqualTo(ExitCode.USAGE);
     }
 
-    /** The shell reads its commands from stdin, and a server would have started without its directory. */
+    /**
+     * Stray arguments must not be ignored: the shell reads its commands from stdin, and a server would start without
+     * its directory.
+     */
     @Test
     void argumentsThatNobodyReadsAreRefused() {
         assertThat(run("shell", "lock; volume.vacuum")).isEqualTo(ExitCode.USAGE);

@@ -10,9 +10,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** The sizes of buckets, each of which has a collection of its own, and their quotas, which the filer keeps. */
+/** Provides bucket sizes, taken from each bucket's collection, and bucket quotas, stored in the filer. */
 record ClusterFigures(ClusterWatch cluster, FileTree files) implements BucketPages.BucketFigures {
-    /** Files beside buckets are listed, too. */
+    /** Bounds the listing, which also includes any files stored alongside the buckets. */
     private static final int MOST = 1000;
     private static final int PAGE = 200;
 

@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the page of a request, and lets only those see it who may. */
+/** Routes each request to its page and enforces authentication and authorization. */
 final class Console implements BlockingHandler {
     private static final Logger LOG = LoggerFactory.getLogger(Console.class);
 
@@ -33,17 +33,21 @@ final class Console implements BlockingHandler {
     private final Notices notices = new Notices();
 
     /**
-     * What holds for all pages.
+     * Settings that apply to all pages.
      *
-     * @param prefix path below which a proxy passes the console on without removing it; empty for none, else {@code /kelp}
-     * @param isReadOnly refuses all changes
+     * @param prefix path prefix that a proxy forwards without stripping, e.g. {@code /kelp}; empty for none
+     * @param isReadOnly whether all changes are rejected
      */
     record Rules(TrustedProxies proxies, String prefix, boolean isReadOnly) {}
 
-    /** Keeps what users changed. */
+    /** Records user changes in the audit log. */
     @FunctionalInterface
     interface ChangeRecords {
-        /** @param result {@code done}, or why it failed */
+        /**
+         * Records one change.
+         *
+         * @param result {@code done}, or the failure reason
+         */
         void add(Visit visit, String result);
     }
 
@@ -82,7 +86,7 @@ final class Console implements BlockingHandler {
         if (path.equals("logout") && !request.isRead()) return logins.logout(session.get());
         Optional<Page> page = pages.stream().filter(each -> each.path().equals(path) && each.allowed().test(session.get())).findFirst();
         if (page.isEmpty()) {
-            // Those who may not see the cluster begin with their buckets.
+            // Users without cluster permissions land on their bucket list.
             if (path.isEmpty()) return Visit.goOn("buckets");
             return PageLayout.small(404, "Page not found", Html.of("<p><a href=\"{}\">Go to the home page</a></p>",
                     "./" + upFrom(path)));
@@ -90,7 +94,7 @@ final class Console implements BlockingHandler {
         return respond(new Visit(request, session.get(), pages, page.get(), notices, clock.instant()), page.get());
     }
 
-    /** From the directory of an address to that of the pages, which have none below it. */
+    /** Returns the relative path from a request path's directory to the console root, where all pages are. */
     private static String upFrom(String path) {
         return "../".repeat((int) path.chars().filter(each -> each == '/').count());
     }
@@ -121,13 +125,14 @@ final class Console implements BlockingHandler {
                 """, reason, visit.request().header("referer").filter(from -> from.matches("https?://.*")).orElse("./")));
     }
 
-    /** Whether a script asks, which shows errors by itself. */
+    /** Returns whether the request comes from a script, which displays errors itself. */
     private static boolean wantsData(Request request) {
         return request.header("x-requested-with").isPresent();
     }
 
     /**
-     * A browser says with each change where it comes from. The server has refused those from elsewhere; this refuses those that hide it.
+     * Requires the origin headers that browsers send with every write request. The server has already rejected
+     * cross-origin requests; this rejects those that omit the headers.
      */
     private static void requireOwnPage(Request request) {
         if (request.header("origin").isPresent() || request.header("sec-fetch-site").isPresent()) return;

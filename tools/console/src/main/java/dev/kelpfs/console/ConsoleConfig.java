@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The settings of a console.
+ * Console configuration.
  *
- * @param identities those of files and of the environment; others are in the filer
- * @param masters at least one
- * @param gateway where the console reaches an S3 gateway; empty while none is known
- * @param publicGateway where others reach it, for links; empty to take the host by which the console is reached
- * @param directory for the history of the charts; empty to keep none
+ * @param identities identities from files and the environment; the rest are stored in the filer
+ * @param masters master addresses, at least one
+ * @param gateway S3 gateway endpoint used by the console; empty while none is known
+ * @param publicGateway public S3 endpoint used in links; empty to use the console's host name
+ * @param directory directory for chart history; empty to not persist it
  */
 public record ConsoleConfig(
         ServerSettings server, Identities identities, List<ServerAddress> masters, Supplier<Optional<URI>> gateway,
@@ -27,12 +27,12 @@ public record ConsoleConfig(
     }
 
     /**
-     * What few people change.
+     * Advanced options.
      *
-     * @param urlPrefix path below which a proxy passes requests on without removing it, as in {@code /kelp}; empty for none
-     * @param isReadOnly refuses all changes
-     * @param login of an administrator, beside the access keys
-     * @param providers by which people can log in, too
+     * @param urlPrefix path prefix that a proxy forwards without stripping, e.g. {@code /kelp}; empty for none
+     * @param isReadOnly whether all changes are rejected
+     * @param login administrator login, accepted in addition to access keys
+     * @param providers identity providers that users can also log in with
      */
     public record Options(String urlPrefix, boolean isReadOnly, Optional<Login> login, List<ProviderLogin> providers) {
         public static final Options USUAL = new Options("", false, Optional.empty(), List.of());
@@ -42,9 +42,9 @@ public record ConsoleConfig(
         }
     }
 
-    /** A name and a password. */
+    /** A username and password. */
     public record Login(String user, String password) {
-        /** Without the password, so that it cannot get into logs. */
+        /** Omits the password, to keep it out of logs. */
         @Override
         public String toString() {
             return user;

@@ -70,12 +70,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A running console. */
+/** A running console server. */
 public final class ConsoleServer {
     private static final String KIND = "console";
-    /** For a page. */
+    /** How long a page request waits for the masters. */
     private static final Duration MASTERS_WAIT = Duration.ofSeconds(5);
-    /** All servers of a cluster may start at the same time. */
+    /** How long startup waits for the masters, since all servers in a cluster may start at the same time. */
     private static final Duration START_WAIT = Duration.ofMinutes(2);
     private static final int ASSET_SECONDS = 60;
 
@@ -88,19 +88,20 @@ public final class ConsoleServer {
     }
 
     /**
-     * Starts a console for a filer in this process.
+     * Starts a console for an in-process filer.
      *
-     * @throws IOException if the port cannot be bound, or the identities cannot be read
+     * @throws IOException if the port cannot be bound or the identities cannot be read
      */
     public static ConsoleServer start(ConsoleConfig config, LocalFiles files, ServerEnvironment environment) throws IOException {
         return start(config, new LocalFileTree(files), environment);
     }
 
     /**
-     * Starts a console for filers in other processes.
+     * Starts a console for remote filers.
      *
-     * @param filers with the same files; the first that answers is used. None for those that the masters know
-     * @throws IOException if no filer answers, or the port cannot be bound
+     * @param filers filers that share a metadata store, of which the first to respond is used; empty to discover them
+     *     through the masters
+     * @throws IOException if no filer responds or the port cannot be bound
      */
     public static ConsoleServer start(ConsoleConfig config, List<ServerAddress> filers, ServerEnvironment environment) throws IOException {
         ClusterKey calls = new ClusterKey(config.server().security().clusterKey(), environment.clock());
@@ -209,12 +210,15 @@ public final class ConsoleServer {
                 });
     }
 
-    /** The server with its port and lifecycle. */
+    /** Returns the underlying server, which owns the port and lifecycle. */
     public Server server() {
         return server;
     }
 
-    /** A link that logs in an administrator once, for ten minutes; empty if there is no administrator with a key. */
+    /**
+     * Returns a single-use administrator login link, valid for ten minutes; empty if no administrator has an access
+     * key.
+     */
     public Optional<String> loginLink() {
         return loginLink;
     }

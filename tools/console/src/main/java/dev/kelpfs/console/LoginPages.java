@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Logging in with an access key or a link, and logging out. */
+/** Handles login with an access key or a login link, and logout. */
 final class LoginPages implements ProviderPages.Outcome {
     static final String PATH = "login";
     private static final int MOST_FORM_BYTES = 16 << 10;
@@ -43,14 +43,19 @@ final class LoginPages implements ProviderPages.Outcome {
     private final boolean hasTls;
     private final Consumer<LoginSession> began;
 
-    /** A login by the flags, and the key with which the console then acts. */
+    /** The administrator login configured by flags, and the access key that the console uses on its behalf. */
     record Administrator(Optional<ConsoleConfig.Login> login, Supplier<Optional<AccessKey>> key) {
         private boolean isNamed(String user) {
             return login.filter(known -> known.user().equals(user)).isPresent();
         }
     }
 
-    /** @param hasTls whether the port itself speaks TLS @param began is told of each new session */
+    /**
+     * Creates the login pages.
+     *
+     * @param hasTls whether the port itself serves TLS
+     * @param onLogin called for each new session
+     */
     LoginPages(LoginSessions sessions, ProviderPages providers, LoginLinks links, WrongKeys wrongKeys, Administrator administrator,
             boolean hasTls, Consumer<LoginSession> began) {
         this.sessions = sessions;
@@ -62,14 +67,14 @@ final class LoginPages implements ProviderPages.Outcome {
         this.began = began;
     }
 
-    /** Whether an address is one of these pages, which need no session. */
+    /** Returns whether the path is one of the login pages, which require no session. */
     static boolean has(String path) {
         return path.equals(PATH) || path.equals(ProviderPages.AWAY) || path.equals(ProviderPages.BACK);
     }
 
     Response answer(String path, Request request) throws IOException {
         if (path.equals(PATH)) return login(request);
-        // Programs that only look at an address must not use up its code.
+        // Clients that merely probe the URL must not consume its code.
         if (!request.method().name().equals("GET")) throw new HttpException(405, "method not allowed: expected GET, got " + request.method());
         return path.equals(ProviderPages.AWAY) ? providers.away(request, this) : providers.back(request, this);
     }
@@ -92,7 +97,7 @@ final class LoginPages implements ProviderPages.Outcome {
     private Response withKey(Request request, String key, String secret) {
         List<String> who = List.of("address " + Visit.address(request), "key " + key);
         if (wrongKeys.mustWait(who)) return refuse(429, "Too many failed login attempts. Try again in a minute.");
-        // An unknown key takes as long as a wrong secret.
+        // Take the same time for an unknown key as for a wrong secret.
         boolean isByFlag = administrator.isNamed(key);
         Optional<KeyHolder> holder = isByFlag ? administrator.key.get().map(AccessKey::id).flatMap(sessions::holder)
                 : key.isEmpty() ? Optional.empty() : sessions.holder(key);
@@ -125,7 +130,7 @@ final class LoginPages implements ProviderPages.Outcome {
         return response.header("Set-Cookie", sessions.withoutCookie());
     }
 
-    /** Whether the browser came by HTTPS. Headers of proxies that are not trusted have been removed. */
+    /** Returns whether the browser connected over HTTPS. Headers from untrusted proxies have already been stripped. */
     @Override
     public boolean isSecure(Request request) {
         return request.header("x-forwarded-proto").map("https"::equalsIgnoreCase).orElse(hasTls);
@@ -151,7 +156,10 @@ final class LoginPages implements ProviderPages.Outcome {
                 """, note, problem, providers.links()));
     }
 
-    /** Uses the link by a form, because what only looks at an address must not use it up. The script sends it at once. */
+    /**
+     * Redeems the link through a form, so that link previews and prefetches do not consume it. The script submits it
+     * immediately.
+     */
     private static Response linkForm(String token) {
         return PageLayout.small(200, "Welcome", Html.of("""
                 <form method="post" action="login" class="stack" data-send="now">

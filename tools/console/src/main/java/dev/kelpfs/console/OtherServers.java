@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds filers and S3 gateways in other processes, which the masters know. Safe for all threads. */
+/** Discovers remote filers and S3 gateways through the masters. Thread-safe. */
 final class OtherServers {
     private static final Duration FRESH = Duration.ofSeconds(30);
 
@@ -26,7 +26,7 @@ final class OtherServers {
         this.ticker = ticker;
     }
 
-    /** An S3 gateway; empty if there is none. The same one as long as it is there. */
+    /** Returns an S3 gateway, or empty if there is none. Sticks to the same gateway while it remains registered. */
     Optional<URI> gateway() {
         if (gateway.isPresent() && ticker.since(askedNanos).compareTo(FRESH) < 0) return gateway;
         try {
@@ -34,12 +34,16 @@ final class OtherServers {
             if (gateway.filter(found::contains).isEmpty()) gateway = found.stream().findFirst();
             askedNanos = ticker.nanos();
         } catch (IOException silent) {
-            // The last one may still answer.
+            // The last known gateway may still be reachable.
         }
         return gateway;
     }
 
-    /** @param kind filer or s3 */
+    /**
+     * Returns the registered servers of one type.
+     *
+     * @param kind filer or s3
+     */
     static List<ServerAddress> of(MasterRpc masters, String kind) throws IOException {
         List<ServerAddress> found = new ArrayList<>();
         try {

@@ -18,7 +18,7 @@ import java.util.List;
 import software.amazon.awssdk.services.s3.model.Bucket;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** Finds buckets, objects, users, servers, volumes and refused requests by what somebody types. */
+/** Searches buckets, objects, users, servers, volumes and rejected requests. */
 final class SearchPage {
     private static final int MOST = 50;
 
@@ -26,7 +26,12 @@ final class SearchPage {
     private final UserPages users;
     private final ClusterWatch cluster;
 
-    /** @param what it is, for people @param address of its page */
+    /**
+     * A search result.
+     *
+     * @param type display label of the result type
+     * @param address URL of the result's page
+     */
     private record Hit(String what, String name, String address) {}
 
     SearchPage(UserStorage storage, UserPages users, ClusterWatch cluster) {
@@ -63,7 +68,7 @@ final class SearchPage {
         try {
             hits.addAll(stored(visit, text));
         } catch (HttpException refused) {
-            // There is no such bucket, or the user may not see it.
+            // The bucket does not exist, or the user has no access to it.
         }
         return hits;
     }

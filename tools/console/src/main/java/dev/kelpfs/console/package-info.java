@@ -1,7 +1,7 @@
 /**
- * The administration console: pages for people in a browser. {@link dev.kelpfs.console.ConsoleServer} is the entrance, {@code Console} has
- * the table of pages. Pages are HTML from the server and can be read without a script. Buckets and users are reached by the protocols of S3
- * and IAM with the key of who is logged in, so the same rights hold as everywhere else.
+ * The web administration console. {@link dev.kelpfs.console.ConsoleServer} is the entry point, and {@code Console}
+ * holds the page table. Pages are rendered on the server and are readable without JavaScript. Buckets and users are
+ * accessed through the S3 and IAM APIs with the logged-in user's key, so the same permissions apply as everywhere else.
  */
 @NullMarked
 package dev.kelpfs.console;

@@ -13,13 +13,17 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 
-/** What a browser does for these tests: it keeps cookies, follows redirects, and says which page a form comes from. */
+/** Minimal browser for tests: keeps cookies, follows redirects, and sends the Origin header with forms. */
 final class Browser implements AutoCloseable {
     private final HttpClient client =
             HttpClient.newBuilder().cookieHandler(new CookieManager()).followRedirects(Redirect.NORMAL).build();
     private final URI console;
 
-    /** @param console its address, with a slash at the end */
+    /**
+     * Creates a browser.
+     *
+     * @param console the console URL, with a trailing slash
+     */
     Browser(String console) {
         this.console = URI.create(console);
     }
@@ -28,12 +32,16 @@ final class Browser implements AutoCloseable {
         return client.send(HttpRequest.newBuilder(console.resolve(page)).build(), BodyHandlers.ofString());
     }
 
-    /** Follows a link. @param from address of the page that has it */
+    /**
+     * Follows a link.
+     *
+     * @param from URL of the referring page
+     */
     HttpResponse<String> openFrom(String from, String page) throws IOException, InterruptedException {
         return client.send(HttpRequest.newBuilder(console.resolve(page)).header("Referer", from).build(), BodyHandlers.ofString());
     }
 
-    /** Opens a page with a made-up session. */
+    /** Opens a page with a forged session cookie. */
     HttpResponse<String> openAs(String session, String page) throws IOException, InterruptedException {
         try (HttpClient other = HttpClient.newBuilder().followRedirects(Redirect.NORMAL).build()) {
             return other.send(HttpRequest.newBuilder(console.resolve(page)).header("Cookie", "kelp-console-0=" + session).build(),
@@ -41,23 +49,35 @@ final class Browser implements AutoCloseable {
         }
     }
 
-    /** Stores something at another server, without a key. @param address without a scheme */
+    /**
+     * Sends an unsigned PUT to another server.
+     *
+     * @param address URL without the scheme
+     */
     HttpResponse<String> put(String address, String content) throws IOException, InterruptedException {
         return client.send(HttpRequest.newBuilder(URI.create("http://" + address)).PUT(BodyPublishers.ofString(content)).build(),
                 BodyHandlers.ofString());
     }
 
-    /** Sends a form from a page of the console. @param fields names and values in turns */
+    /**
+     * Submits a form from a console page.
+     *
+     * @param fields alternating names and values
+     */
     HttpResponse<String> send(String page, String... fields) throws IOException, InterruptedException {
         return sendFrom("http://" + console.getAuthority(), page, fields);
     }
 
-    /** @param origin of the page with the form; empty for a program that does not say it */
+    /**
+     * Submits a form with the given origin.
+     *
+     * @param origin value of the Origin header; empty to omit it, as a non-browser client would
+     */
     HttpResponse<String> sendFrom(String origin, String page, String... fields) throws IOException, InterruptedException {
         return sendBy("POST", origin, page, fields);
     }
 
-    /** The same by a method that no form has, as programs do. */
+    /** Like {@link #sendFrom}, but with an HTTP method that forms cannot use. */
     HttpResponse<String> sendBy(String method, String origin, String page, String... fields) throws IOException, InterruptedException {
         StringBuilder form = new StringBuilder();
         for (int i = 0; i < fields.length; i += 2) {

@@ -53,22 +53,22 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** All servers of a cluster with a console in this process, on free ports. */
+/** Runs a full cluster and a console in this process, on free ports. */
 final class ConsoleCluster implements AutoCloseable {
     private final ClusterRuntime runtime = new ClusterRuntime(RealDisk.create());
     private final InstantSource clock = InstantSource.system();
     private final SecureRandom random = runtime.random();
     private final Cluster cluster;
-    /** The master names itself by its ports before it has them. */
+    /** Reserved in advance, because the master derives its identity from its ports before binding them. */
     private final PortPair ports = PortPair.reserve();
-    /** Of all servers. */
+    /** Metrics registries of all servers. */
     final List<PrometheusRegistry> metrics = new CopyOnWriteArrayList<>();
     private final Path directory;
     final Server master;
     final LocalFiles files;
     final S3Server gateway;
     final ConsoleServer console;
-    /** Of the administrator that the first start has made. */
+    /** Access key of the administrator created on first start. */
     final AccessKey firstKey;
 
     ConsoleCluster(Path directory) throws IOException {
@@ -101,7 +101,7 @@ final class ConsoleCluster implements AutoCloseable {
         return started;
     }
 
-    /** Makes a role that reads buckets, for one user of an identity provider. */
+    /** Creates a role with read-only S3 access for one user of an identity provider. */
     void trust(String issuer, String client, String role, String subject) throws IOException {
         LocalFileTree tree = new LocalFileTree(files);
         IamApi iam = new IamApi(tree, StoredIdentities.open(tree, Identities.NONE, clock, random), clock, random, false,
@@ -120,7 +120,7 @@ final class ConsoleCluster implements AutoCloseable {
                 new Call.Signer(Identity.administrator("test"), "", "", false), key -> List.of()), "test");
     }
 
-    /** Runs a line in a shell, as somebody at another machine. */
+    /** Runs a shell command line as a user on another host. */
     boolean shell(String user, String line) throws IOException, InterruptedException {
         PrintStream out = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
         ShellContext context = new ShellContext(new ByteArrayInputStream(line.getBytes(UTF_8)), out, out, false, directory, "10.0.0.9",

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The console over HTTP, as a browser without a script uses it. */
+/** Tests the console over HTTP, as used by a browser without JavaScript. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConsoleTest {
     private Path directory;
@@ -71,7 +71,11 @@ class ConsoleTest {
         return browser;
     }
 
-    /** Makes a user with a key. @param role as the page has it */
+    /**
+     * Creates a user with an access key.
+     *
+     * @param role the role as named in the form
+     */
     private static AccessKey user(Browser administrator, String name, String role) throws Exception {
         assertThat(administrator.send("user-create", "name", name, "role", role).body()).contains("User " + name + " created");
         String page = administrator.send("key-create", "user", name).body();
@@ -510,7 +514,7 @@ class ConsoleTest {
 
     @Test
     void everyMetricOfTheDashboardAndOfTheAlertsExists() throws Exception {
-        // Some have a series only after the first request.
+        // Some metrics have no series until the first request.
         try (Browser browser = loggedIn(cluster.firstKey)) {
             browser.open("buckets");
         }

@@ -27,12 +27,14 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** An identity provider at which somebody is logged in already. It checks what a program sends, and signs real tokens. */
+/**
+ * Fake identity provider with a user who is already logged in. Validates the client's requests and signs real tokens.
+ */
 final class TestProvider implements AutoCloseable {
     static final String CLIENT = "kelp";
     static final String SECRET = "s3cr%t";
 
-    /** What is wrong with its tokens. */
+    /** Defect to inject into the issued tokens. */
     enum Fault { NONE, NONCE, AUDIENCE, ISSUER, KEY, EXPIRED }
 
     private record Asked(Query query, String subject) {}
@@ -45,9 +47,12 @@ final class TestProvider implements AutoCloseable {
     private final AtomicInteger number = new AtomicInteger();
     volatile String subject = "anna";
     volatile Fault fault = Fault.NONE;
-    /** Negative for tokens that have to be renewed at once; they are accepted for a minute more. */
+    /**
+     * Token lifetime in seconds. A negative value forces immediate renewal; expired tokens are still accepted for one
+     * minute.
+     */
     volatile int seconds = 300;
-    /** Where the last browser was to be sent. */
+    /** Redirect URI of the most recent login request. */
     volatile String back = "";
 
     TestProvider() throws IOException, JOSEException {
@@ -63,7 +68,7 @@ final class TestProvider implements AutoCloseable {
         server.start();
     }
 
-    /** Answers with the text; with status 400 if it is empty. */
+    /** Produces a response body. An empty body results in status 400. */
     @FunctionalInterface
     private interface Answer {
         String of(HttpExchange exchange) throws IOException;

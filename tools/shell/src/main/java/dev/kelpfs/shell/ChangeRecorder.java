@@ -18,15 +18,18 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adds what a person changes in a shell to the events of the cluster, which the console shows. Used by one thread. */
+/**
+ * Records the changes that an operator makes in the shell in the cluster's event log, which the console displays. Not
+ * thread-safe.
+ */
 final class ChangeRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeRecorder.class);
-    /** The command itself is done, so a filer that hangs must not hold up the next one for long. */
+    /** Kept short: the command has already finished, so a hung filer must not delay the next one for long. */
     private static final Duration LONGEST = Duration.ofSeconds(3);
-    /** Commands whose names end so change nothing. */
+    /** Name suffixes of read-only commands. */
     private static final Set<String> READING = Set.of("list", "show", "get", "export", "ps", "status", "check", "ls", "du", "cat", "pwd",
             "cd", "tree", "verify", "save", "notify", "scrub", "lock", "unlock", "sleep");
-    /** Commands that change something only with one of these flags. */
+    /** Commands that make changes only when one of the listed flags is set. */
     static final Map<String, Set<String>> CHANGING = Map.ofEntries(
             Map.entry("cluster.filers", Set.of("forget")),
             Map.entry("cluster.repairs", ClusterRepairsCommand.CHANGES),
@@ -51,14 +54,24 @@ final class ChangeRecorder {
     private final String user;
     private final String address;
 
-    /** @param user empty to add nothing @param address of this machine */
+    /**
+     * Creates a recorder.
+     *
+     * @param user the operator; empty to record nothing
+     * @param address this host's address
+     */
     ChangeRecorder(ShellSession session, String user, String address) {
         this.session = session;
         this.user = user;
         this.address = address;
     }
 
-    /** Adds a command that has ended. @param words of it @param result {@link Event#DONE}, or why it failed */
+    /**
+     * Records a finished command.
+     *
+     * @param words the command line, split into words
+     * @param result {@link Event#DONE}, or the failure reason
+     */
     void add(ShellCommand command, FlagValues flags, List<String> words, String result) {
         if (user.isEmpty() || !changes(command, flags)) return;
         Event event = new Event(session.clock().instant(), user, address, text(words), result);
@@ -67,7 +80,7 @@ final class ChangeRecorder {
         try {
             session.filers().ask("recording the event", session.filer().address(), LONGEST, stub -> stub.createEntry(request));
         } catch (ServerCallException silent) {
-            // Clusters without a filer have no list of events.
+            // A cluster without a filer has no event log.
             LOG.debug("failed to store the event in a filer: {}", silent.getMessage());
         }
     }
@@ -78,11 +91,11 @@ final class ChangeRecorder {
         if (deciding != null) return deciding.stream().anyMatch(set::contains);
         if (set.contains("dryRun") || READING.contains(command.name().substring(command.name().lastIndexOf('.') + 1))) return false;
         Optional<Flag> apply = command.flags().flags().stream().filter(flag -> flag.name().equals("apply")).findFirst();
-        // The older name of -apply is -force.
+        // -force is the legacy name of -apply.
         return apply.isEmpty() || flags.isOn("apply") || (apply.get().defaultText().equals("false") && set.contains("force"));
     }
 
-    /** The command without secrets, which others could read in the list. */
+    /** Returns the command line with secrets redacted, since other users can read the event log. */
     static String text(List<String> words) {
         StringBuilder text = new StringBuilder();
         boolean isSecret = false;
@@ -96,7 +109,7 @@ final class ChangeRecorder {
         return text.toString();
     }
 
-    /** Of addresses, what is before the host or after it can be a secret, as in those of webhooks. */
+    /** Reduces URLs to their host, since the user info, path or query may hold a secret, as in webhook URLs. */
     private static String hostOnly(String word) {
         return word.replaceAll("://[^/@]*@", "://").replaceAll("(://[^/?]*)[/?].+", "$1/" + HIDDEN);
     }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs commands one after the other and reports errors. Used by one thread. */
+/** Runs commands sequentially and reports errors. Not thread-safe. */
 final class CommandRunner {
     private static final Logger LOG = LoggerFactory.getLogger(CommandRunner.class);
     private static final String FILER_PREFIX = "fs.";
@@ -51,7 +51,11 @@ final class CommandRunner {
         this.err = err;
     }
 
-    /** @param text a command without {@code ;} in it */
+    /**
+     * Runs one command.
+     *
+     * @param text a single command, containing no {@code ;}
+     */
     End run(String text) throws InterruptedException {
         List<String> words;
         try {
@@ -113,11 +117,11 @@ final class CommandRunner {
             return End.DONE;
         } catch (CommandException | ServerCallException | IOException failed) {
             LOG.debug("{}", text, failed);
-            // It may have changed a part. A server that does not answer the command is not asked for a filer as well.
+            // The command may have made partial changes. After a server failure, do not also try to reach a filer.
             if (failed instanceof CommandException) recorder.add(command, flags, ShellLine.words(text), IoErrorText.of(failed));
             return failed(command.name() + ": " + IoErrorText.of(failed));
         } catch (RuntimeException bug) {
-            // Continues after a bug, because a later command may release the lock.
+            // Keep going after a bug, because a later command may release the lock.
             LOG.error("{}", text, bug);
             return failed(command.name() + ": internal error: " + bug + "; run weed shell -debug for a stack trace");
         } finally {
@@ -139,7 +143,7 @@ final class CommandRunner {
         return End.DONE;
     }
 
-    /** Finds a command by its name, or by its name without {@code fs.}. */
+    /** Finds a command by name; the {@code fs.} prefix is optional. */
     private Optional<ShellCommand> find(String name) {
         return commands.stream()
                 .filter(command -> command.name().equals(name) || command.name().equals(FILER_PREFIX + name))

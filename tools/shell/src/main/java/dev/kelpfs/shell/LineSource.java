@@ -4,8 +4,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The input lines of a shell. */
+/** A source of shell input lines. */
 interface LineSource extends Closeable {
-    /** The next line; empty at the end. */
+    /** Returns the next line, or empty at the end of input. */
     Optional<String> next() throws IOException;
 }

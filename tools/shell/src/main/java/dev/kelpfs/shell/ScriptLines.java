@@ -7,7 +7,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Lines of a script, from a pipe or a file. */
+/** Reads script lines from a pipe or a file. */
 final class ScriptLines implements LineSource {
     private final BufferedReader reader;
 

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One shell, from its first line to its last. Lines come from a terminal with a prompt, else from a pipe without one. A
- * command that fails does not stop those after it, but the shell then ends as failed. The lock is given back at the end.
+ * A shell session. Reads lines from a terminal with a prompt, or from a pipe without one. A failed command does not
+ * stop later commands, but makes the shell exit with a failure. The admin lock is released on exit.
  */
 public final class Shell {
     private final ShellOptions options;
@@ -23,12 +23,20 @@ public final class Shell {
     private final RpcChannels channels;
     private final String user;
 
-    /** @param channels closed by the caller, after the shell has ended */
+    /**
+     * Creates a shell that records no events.
+     *
+     * @param channels closed by the caller after the shell exits
+     */
     public Shell(ShellOptions options, ShellContext context, RpcChannels channels) {
         this(options, context, channels, "");
     }
 
-    /** The same. @param user whose changes are added to the events of the cluster; empty to add none */
+    /**
+     * Creates a shell that records changes.
+     *
+     * @param user the user to whom changes are attributed in the event log; empty to record none
+     */
     public Shell(ShellOptions options, ShellContext context, RpcChannels channels, String user) {
         this.options = options;
         this.context = context;
@@ -37,9 +45,9 @@ public final class Shell {
     }
 
     /**
-     * Runs until there are no more lines, or an exit command.
+     * Runs until the end of input or an exit command.
      *
-     * @return false if some command failed
+     * @return false if any command failed
      * @throws IOException if the terminal or the input cannot be read
      */
     public boolean run() throws IOException, InterruptedException {

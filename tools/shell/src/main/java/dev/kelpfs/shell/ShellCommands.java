@@ -83,7 +83,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** All commands, by name. Source: docs/protocol/shell.md, Commands of the shell. */
+/** All shell commands, sorted by name. Source: docs/protocol/shell.md, Command overview. */
 final class ShellCommands {
     private ShellCommands() {}
 

@@ -6,18 +6,18 @@ import dev.kelpfs.core.config.KnownKey;
 import java.util.List;
 import java.util.Optional;
 
-/** The clusters that {@code shell.toml} names. Source: docs/protocol/configuration.md, Keys. */
+/** The clusters defined in {@code shell.toml}. Source: docs/protocol/configuration.md, Keys. */
 public final class ShellConfiguration {
     public static final List<KnownKey> KEYS = KnownKey.read("cluster", "default", "*.master", "*.filer");
 
     private ShellConfiguration() {}
 
     /**
-     * The masters of a cluster, comma separated.
+     * Returns a cluster's comma-separated master addresses.
      *
-     * @param cluster its name in the file; empty for the one that the file calls the default
-     * @return empty if no cluster is named at all
-     * @throws ConfigurationException if the file has no masters for the cluster
+     * @param cluster the cluster's name in the file; empty for the default cluster
+     * @return empty if no cluster is selected
+     * @throws ConfigurationException if the file lists no masters for the cluster
      */
     public static Optional<String> masters(Configuration configuration, String cluster) throws ConfigurationException {
         String name = cluster.isEmpty() ? configuration.text("cluster.default", "") : cluster;
@@ -29,10 +29,10 @@ public final class ShellConfiguration {
     }
 
     /**
-     * The filer of a cluster.
+     * Returns a cluster's filer address.
      *
-     * @param cluster as above
-     * @return empty if the file names none
+     * @param cluster the cluster's name in the file; empty for the default cluster
+     * @return empty if the file lists no filer
      */
     public static Optional<String> filer(Configuration configuration, String cluster) {
         String name = cluster.isEmpty() ? configuration.text("cluster.default", "") : cluster;

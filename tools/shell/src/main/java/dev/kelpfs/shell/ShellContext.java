@@ -10,13 +10,13 @@ import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 
 /**
- * The environment of a shell.
+ * The environment that a shell runs in.
  *
- * @param interactive true at a terminal: shows a prompt and allows line editing
- * @param historyFile lines of earlier shells
- * @param progress shows how far long commands are
- * @param random cryptographically strong, safe for all threads
- * @param clientName name that other administrators see as the holder of the lock
+ * @param interactive true on a terminal, which enables the prompt and line editing
+ * @param historyFile command history from earlier sessions
+ * @param progress displays the progress of long-running commands
+ * @param random cryptographically strong and thread-safe
+ * @param clientName lock holder name shown to other administrators
  */
 public record ShellContext(
         InputStream in, PrintStream out, PrintStream err, boolean interactive, Path historyFile, String clientName, Ticker ticker,

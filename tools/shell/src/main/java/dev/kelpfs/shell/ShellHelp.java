@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What {@code help} and {@code -h} print. Pure. */
+/** Formats the output of {@code help} and {@code -h}. Has no side effects. */
 final class ShellHelp {
-    /** The built-in commands of the shell with their descriptions. */
+    /** The shell's built-in commands and their descriptions. */
     private static final SortedMap<String, String> OWN_WORDS = new TreeMap<>(Map.of(
             "help", "list commands, or describe one, e.g. help volume.list; alias: ?",
             "exit", "exit the shell; alias: quit"));
@@ -22,7 +22,7 @@ final class ShellHelp {
         this.commands = commands;
     }
 
-    /** A line for each command. */
+    /** Returns a one-line summary of each command. */
     String list() {
         StringBuilder text = new StringBuilder();
         for (ShellCommand command : commands) line(text, command.name(), command.summary());
@@ -43,7 +43,7 @@ final class ShellHelp {
         return OWN_WORDS.keySet();
     }
 
-    /** The same as {@link #of} of a word that is no command. */
+    /** Like {@link #of}, but for a built-in command. */
     static Optional<String> ofOwnWord(String word) {
         return Optional.ofNullable(OWN_WORDS.get(word)).map(summary -> word + ": " + summary + "\n");
     }

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Settings of a shell.
+ * Shell settings.
  *
- * @param masters at least one
- * @param filer the filer for files with names; empty for one that the masters know
- * @param filerGroup name of the group of filers; empty for those without a group
+ * @param masters master addresses, at least one
+ * @param filer the filer to use; empty to discover one through the masters
+ * @param filerGroup filer group name; empty for filers without a group
  * @param timeout how long each command tries to find the leader
- * @param tls which connections to filers and volume servers are encrypted
- * @param notifications reads {@code notification.toml}, for the command that needs it
+ * @param tls TLS settings for connections to filers and volume servers
+ * @param notifications loads {@code notification.toml} for the command that needs it
  */
 public record ShellOptions(
         List<ServerAddress> masters, Optional<ServerAddress> filer, String filerGroup, Duration timeout, ClientTls tls,
@@ -27,7 +27,7 @@ public record ShellOptions(
         if (masters.isEmpty()) throw new IllegalArgumentException("at least one master address is required");
     }
 
-    /** Options of a shell that knows no queues. */
+    /** Creates options without a notification configuration. */
     public ShellOptions(List<ServerAddress> masters, Optional<ServerAddress> filer, String filerGroup, Duration timeout, ClientTls tls) {
         this(masters, filer, filerGroup, timeout, tls, () -> Configuration.of(Map.of()));
     }

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Switches of one letter that are written together, as in {@code fs.rm -rf}. Pure. */
+/** Expands combined single-letter flags, as in {@code fs.rm -rf}. Has no side effects. */
 final class ShortFlags {
     private ShortFlags() {}
 
-    /** Takes them apart. Words that are flags themselves, and those after the last flag, stay as they are. */
+    /** Splits combined flags. Words that are themselves flags, and words after the last flag, are left unchanged. */
     static List<String> apart(List<String> arguments, FlagTable flags) {
         Set<String> known = flags.flags().stream().map(Flag::name).collect(Collectors.toSet());
         Set<String> switches = flags.flags().stream().filter(flag -> flag.type() == FlagType.SWITCH).map(Flag::name)

@@ -18,7 +18,7 @@ import org.jline.terminal.TerminalBuilder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads lines from a terminal, with editing, a saved history and completion of names by tab. */
+/** Reads lines from a terminal, with line editing, persistent history and tab completion of command names. */
 final class TerminalLines implements LineSource {
     private static final Logger LOG = LoggerFactory.getLogger(TerminalLines.class);
     private static final String PROMPT = "> ";
@@ -30,7 +30,11 @@ final class TerminalLines implements LineSource {
         this(TerminalBuilder.builder().system(true).build(), context.historyFile(), commands);
     }
 
-    /** @param terminal closed at the end */
+    /**
+     * Creates a reader on the given terminal.
+     *
+     * @param terminal closed by {@link #close}
+     */
     TerminalLines(Terminal terminal, Path historyFile, List<ShellCommand> commands) {
         this.terminal = terminal;
         reader = LineReaderBuilder.builder()
@@ -49,7 +53,7 @@ final class TerminalLines implements LineSource {
         try {
             reader.getHistory().attach(reader);
         } catch (UncheckedIOException unreadable) {
-            // The file is not one of ours, so it is left as it is and no history is saved.
+            // The file was not written by this shell, so leave it untouched and disable history.
             LOG.warn("history is disabled because {} is not a valid history file: {}; delete it", historyFile, unreadable.getMessage());
             reader.setVariable(LineReader.HISTORY_FILE, null);
         }
@@ -75,7 +79,7 @@ final class TerminalLines implements LineSource {
         try {
             reader.getHistory().save();
         } catch (IOException lost) {
-            // The file may belong to another user. That does not affect the commands that were run.
+            // The file may belong to another user. This does not affect the commands that already ran.
             LOG.warn("cannot save the shell history: {}", lost.toString());
         } finally {
             terminal.close();

@@ -1,10 +1,11 @@
 /**
- * The administration shell: reads commands from a terminal or a pipe, and runs them on masters and volume servers over
- * gRPC. Start at {@link dev.kelpfs.shell.Shell}; {@link dev.kelpfs.shell.ShellCommands} lists the commands, each a file of
- * its own in the package of its prefix.
+ * The admin shell. Reads commands from a terminal or a pipe and runs them against masters and volume servers over gRPC.
+ * Start at {@link dev.kelpfs.shell.Shell}. {@link dev.kelpfs.shell.ShellCommands} lists the commands, each in its own
+ * file in the package named after its prefix.
  *
- * <p>A new command is a class beside its siblings and a line in that list. Every list is also available as JSON, a
- * command checks the result before it reports success, and errors are exceptions whose text tells the next step.
+ * <p>To add a command, create a class next to its siblings and add it to that list. Every listing is also available as
+ * JSON, commands verify their result before reporting success, and errors are exceptions whose message says what to do
+ * next.
  *
  * <p>Source: docs/protocol/shell.md, Administration shell.
  */

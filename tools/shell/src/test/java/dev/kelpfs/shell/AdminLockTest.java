@@ -9,7 +9,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** The lease of the admin lock, with a clock and waits that the test controls. */
+/** Tests the admin lock's lease, with the clock and sleeps controlled by the test. */
 class AdminLockTest {
     private static final Duration LIMIT = Await.LONGEST;
 
@@ -20,7 +20,7 @@ class AdminLockTest {
         nowNanos.addAndGet(Duration.ofSeconds(seconds).toNanos());
     }
 
-    /** Ends one wait of the renewing thread, and waits until it requests the lease. */
+    /** Wakes the renewal thread once and waits for its lease request. */
     private void renewal(FakeCluster cluster, int asked) throws InterruptedException {
         waits.release();
         Await.until("the lease has been requested " + asked + " times", LIMIT, () -> cluster.master.messages.size() == asked);
@@ -46,8 +46,7 @@ class AdminLockTest {
             Await.until("the lock is lost", LIMIT, lock::isLost);
             assertThat(lock.confirm()).isFalse();
 
-            // Somebody else may have changed the cluster since, so the lock is not acquired again without the user's
-            // knowledge.
+            // Another client may have changed the cluster since, so the lock must not be silently reacquired.
             cluster.master.otherHolder = "";
             waits.release(3);
             Await.until("all wake-ups are consumed", LIMIT, () -> waits.availablePermits() == 0);
@@ -56,7 +55,7 @@ class AdminLockTest {
         }
     }
 
-    /** The upper half of the token tells whether somebody had the lock in between. */
+    /** The upper half of the token shows whether another client held the lock in between. */
     @Test
     void anExpiredLeaseIsRenewedUnlessSomebodyElseHadTheLock() throws Exception {
         try (FakeCluster cluster = new FakeCluster();

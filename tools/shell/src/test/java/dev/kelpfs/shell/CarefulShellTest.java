@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The shell refuses dangerous commands: after mistakes of the user, or when another administrator is at work. */
+/** Tests that the shell rejects dangerous commands after user errors or while another administrator is active. */
 class CarefulShellTest {
     private final FakeCluster cluster;
     private final AtomicLong skippedNanos = new AtomicLong();
@@ -73,7 +73,7 @@ class CarefulShellTest {
         assertThat(cluster.err()).contains("collection mistyped not found");
     }
 
-    /** A misspelt name is no reason to report that there is nothing to do. */
+    /** A misspelled name must fail instead of reporting that there is nothing to do. */
     @Test
     void aCollectionThatDoesNotExistIsRefused() throws Exception {
         String[] commands = {"lock", "volume.balance -collection=pisc", "volume.fix.replication -collectionPattern=pisc*",
@@ -85,7 +85,7 @@ class CarefulShellTest {
         assertThat(cluster.shell("volume.balance -collection=_default", "ec.balance -collection=_default")).isTrue();
     }
 
-    /** As the manual of SeaweedFS has them, and so the nightly jobs of those who move over. */
+    /** These flags appear in the SeaweedFS documentation, and therefore in the nightly jobs of users who migrate. */
     @Test
     void flagsThatOnlyTuneAreAccepted() throws Exception {
         assertThat(cluster.shell("lock", "ec.encode -fullPercent=95 -quietFor=1h -maxParallelization=4 -verbose -sourceDiskType=ssd",
@@ -99,14 +99,14 @@ class CarefulShellTest {
         assertThat(cluster.err()).contains("the cluster has disk types [hdd]");
     }
 
-    /** Who is told "no orphan data" takes it that all contents were read. */
+    /** Otherwise a user who sees "no orphan data" would assume that all content was verified. */
     @Test
     void aFlagWhoseFeatureIsMissingIsRefused() throws Exception {
         assertThat(cluster.shell("volume.fsck -verifyNeedles", "volume.fsck -modifyTimeAgo=1h")).isFalse();
         assertThat(cluster.err().lines()).hasSize(2).allMatch(line -> line.endsWith("; no changes were made"));
     }
 
-    /** Servers report success for a volume that they do not have. */
+    /** Volume servers report success when unmounting a volume that they do not have. */
     @Test
     void aVolumeThatIsNotThereIsNotUnmounted() throws Exception {
         assertThat(cluster.shell("lock", "volume.unmount -node=127.0.0.1:8080 -volumeId=99")).isFalse();
@@ -130,7 +130,7 @@ class CarefulShellTest {
         assertThat(cluster.err()).contains("skipped volume 7 and the remaining volumes: the admin lock was lost");
     }
 
-    /** As on a machine that is so busy that the lease is renewed too late. */
+    /** Simulates a machine so busy that the lease is renewed late. */
     @Test
     void aLockThatNobodyElseWantedMeanwhileIsNotLost() throws Exception {
         cluster.volumeServer.onMark = this::stall;
@@ -150,7 +150,7 @@ class CarefulShellTest {
         skippedNanos.addAndGet(Duration.ofSeconds(11).toNanos());
     }
 
-    /** Another shell gets the lock and releases it soon. */
+    /** Simulates another shell briefly taking the lock. */
     private void loseTheLock() {
         cluster.master.refusals.set(1);
         cluster.master.otherHolder = "10.0.0.1";

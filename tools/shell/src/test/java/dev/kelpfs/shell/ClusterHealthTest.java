@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The shell shows the problems that masters report. */
+/** Tests that the shell shows the problems reported by the masters. */
 class ClusterHealthTest {
     private static final ClusterHealth FINE = ClusterHealth.newBuilder().setSelf("127.0.0.1:9333").setLeads(true).build();
     private static final DownServer DOWN = DownServer.newBuilder().setServer("10.0.0.7:8080").setDataCenter("dc1").setRack("r2")
@@ -33,7 +33,7 @@ class ClusterHealthTest {
     @BeforeEach
     void start() throws Exception {
         cluster = new FakeCluster();
-        // The first call in a process may take longer than a master that is asked for its health has.
+        // Warm up: the first call in a process can exceed the timeout of a master health check.
         assertThat(cluster.shell("collection.list")).as(cluster.err()).isTrue();
         cluster.out();
         cluster.master.masters.clear();
@@ -174,7 +174,7 @@ class ClusterHealthTest {
 
     @Test
     void aMasterThatCannotBeReachedIsNamedOnce() throws Exception {
-        // Port 1 refuses connections at once.
+        // Port 1 refuses connections immediately.
         cluster.master.masters.add("127.0.0.9:9334.1");
         cluster.health.says = Optional.of(FINE.toBuilder().addMasters(master("127.0.0.9:9334.1", MasterPulse.PULSE_SILENT, 9)).build());
         assertThat(cluster.shell("cluster.check")).isFalse();

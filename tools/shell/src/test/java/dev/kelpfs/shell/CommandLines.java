@@ -5,12 +5,12 @@ import static java.util.Map.entry;
 import java.util.List;
 import java.util.Map;
 
-/** Flags and arguments for each command, with which it has to ask a server. */
+/** Flags and arguments that make each command contact a server. */
 final class CommandLines {
     static final String NEAR = "127.0.0.1:8080";
     static final String FAR = "127.0.0.1:8081";
 
-    /** Commands that ask no server: they wait, print, or refuse. */
+    /** Commands that contact no server: they only sleep, print, or fail. */
     static final List<String> ASK_NOBODY = List.of("sleep", "fs.pwd", "fs.meta.notify");
 
     static final Map<String, String> ALL = Map.ofEntries(

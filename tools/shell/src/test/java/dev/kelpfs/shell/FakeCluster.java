@@ -27,14 +27,14 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A master and a volume server that answer over real sockets, and a shell that is given lines. */
+/** A fake master and volume server on real sockets, and a shell that runs given command lines against them. */
 final class FakeCluster implements AutoCloseable {
     static final int VOLUME_HTTP_PORT = 8080;
 
-    /** Retry limit for calls to the master; on a busy machine the first call may take seconds. */
+    /** Retry timeout for master calls. On a busy machine, the first call can take seconds. */
     Duration timeout = Duration.ofSeconds(60);
 
-    /** The clock of the shell. */
+    /** The shell's clock. */
     Ticker ticker = Ticker.system();
 
     final FakeMaster master = new FakeMaster();
@@ -46,7 +46,7 @@ final class FakeCluster implements AutoCloseable {
     private final RpcServer server;
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    /** Apart from the messages, because a slow machine shows more of it. */
+    /** Kept separate from the other output, because a slow machine prints more progress. */
     private final ByteArrayOutputStream progress = new ByteArrayOutputStream();
 
     FakeCluster() throws IOException {
@@ -56,12 +56,12 @@ final class FakeCluster implements AutoCloseable {
         master.volumeServerGrpcPort = server.port();
     }
 
-    /** Runs a shell with these lines; true if it ended well. */
+    /** Runs the given lines in a shell and returns whether all succeeded. */
     boolean shell(String... lines) throws IOException, InterruptedException {
         return shell(Optional.empty(), lines);
     }
 
-    /** The same with a filer for the commands that need one. */
+    /** Like {@link #shell(String...)}, but with a filer for the commands that need one. */
     boolean shell(Optional<ServerAddress> filer, String... lines) throws IOException, InterruptedException {
         ShellContext world = context(lines, out, err, ticker, Sleeper.sleeping());
         return new Shell(new ShellOptions(List.of(master.address), filer, "", timeout, ClientTls.NONE), world, channels).run();
@@ -73,15 +73,19 @@ final class FakeCluster implements AutoCloseable {
                 new ProgressScreen(print(progress), () -> false, ticker), new SecureRandom(), InstantSource.system());
     }
 
-    /** Servers that do not answer, beside those that do. */
+    /** Returns a view of this cluster in which servers can be made unresponsive. */
     SilentServers silentServers() {
         return new SilentServers(channels);
     }
 
-    /** How a shell ended. */
+    /** Result of a shell run. */
     record Ended(boolean isGood, String out, String err) {}
 
-    /** Runs a shell of which some servers do not answer, with the settings of {@code weed shell}. @param pause how it waits */
+    /**
+     * Runs a shell with the {@code weed shell} defaults while some servers are unresponsive.
+     *
+     * @param pause the shell's sleeper
+     */
     Ended shellBeside(SilentServers servers, Sleeper pause, Optional<ServerAddress> filer, String... lines)
             throws IOException, InterruptedException {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -91,12 +95,12 @@ final class FakeCluster implements AutoCloseable {
         return new Ended(isGood, printed.toString(StandardCharsets.UTF_8), errors.toString(StandardCharsets.UTF_8));
     }
 
-    /** A client for the master, with its own retry limit. */
+    /** Returns a master client with its own retry timeout. */
     MasterRpc masters() {
         return new MasterRpc(List.of(master.address), channels, Ticker.system(), Sleeper.sleeping(), timeout);
     }
 
-    /** What was printed since the last call. */
+    /** Returns the output printed since the last call. */
     String out() {
         return take(out);
     }

@@ -12,7 +12,10 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 
-/** The problems that a master reports; one of SeaweedFS does not support the call. */
+/**
+ * Fake master health service. Without a configured report it acts like a SeaweedFS master, which does not support the
+ * call.
+ */
 final class FakeHealth extends MastersImplBase {
     volatile Optional<ClusterHealth> says = Optional.empty();
 

@@ -50,35 +50,35 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/** A master with one volume server, controlled by the test. Fields are set by tests before they are used. */
+/** Fake master with one volume server. Tests set its fields before use. */
 final class FakeMaster extends SeaweedGrpc.SeaweedImplBase {
     final List<VolumeInformationMessage> volumes = new CopyOnWriteArrayList<>();
     final List<VacuumVolumeRequest> vacuums = new CopyOnWriteArrayList<>();
     final List<String> messages = new CopyOnWriteArrayList<>();
-    /** The members, the leader first. */
+    /** Raft members, leader first. */
     final List<String> masters = new CopyOnWriteArrayList<>(List.of("10.0.0.1:9333.19333", "10.0.0.2:9333.19333"));
     final AtomicInteger transfers = new AtomicInteger();
     final AtomicInteger releases = new AtomicInteger();
     volatile ServerAddress address = ServerAddress.of("127.0.0.1", 1);
-    /** The master that it names as the leader instead of itself; an empty text for none. */
+    /** Overrides the leader that this master reports; an empty string means no leader. */
     volatile Optional<String> names = Optional.empty();
     volatile int volumeServerGrpcPort;
     volatile int maxVolumes = 8;
-    /** Erasure-coded volumes of the volume server. */
+    /** Erasure-coded volumes on the volume server. */
     final List<VolumeEcShardInformationMessage> coded = new CopyOnWriteArrayList<>();
-    /** Volume servers beside the one that answers. */
+    /** Additional volume servers in the topology, besides the fake one. */
     final List<DataNodeInfo> moreServers = new CopyOnWriteArrayList<>();
-    /** Another holder of the lock; empty for none. */
+    /** Another client that holds the lock; empty for none. */
     volatile String otherHolder = "";
-    /** Number of refused leases before the other holder releases the lock. */
+    /** Number of lease requests to reject before the other holder releases the lock. */
     final AtomicInteger refusals = new AtomicInteger();
-    /** Token of all leases. */
+    /** Token returned for every lease. */
     final AtomicLong token = new AtomicLong(7);
-    /** Collections that are listed although no volume is in them. */
+    /** Collections that are listed but have no volumes. */
     final List<String> emptyCollections = new CopyOnWriteArrayList<>();
     /** Runs before each vacuum. */
     volatile Runnable onVacuum = () -> { };
-    /** Collections are reported as deleted, but their volumes stay. */
+    /** If set, collection deletes report success but keep the volumes. */
     volatile boolean deletesNothing;
 
     static VolumeInformationMessage.Builder volume(int id, String collection) {
@@ -203,7 +203,7 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase {
         answer.onCompleted();
     }
 
-    /** The volumes with one of them changed. */
+    /** Sets the read-only flag of a volume. */
     void change(int id, boolean readOnly) {
         List<VolumeInformationMessage> changed = new ArrayList<>();
         for (VolumeInformationMessage volume : volumes) {

@@ -21,16 +21,16 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The volume server of a {@link FakeMaster}, which sees at once what happens here. */
+/** Fake volume server whose changes are immediately visible to its {@link FakeMaster}. */
 final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase {
     final List<VolumeMarkReadonlyRequest> marks = new CopyOnWriteArrayList<>();
     final List<ScrubVolumeRequest> scrubs = new CopyOnWriteArrayList<>();
     private final FakeMaster master;
-    /** Answer to scrubs. */
+    /** Response to scrub requests. */
     volatile ScrubVolumeResponse scrub = ScrubVolumeResponse.newBuilder().setTotalVolumes(2).setTotalFiles(20).build();
-    /** Marks are answered with success but have no effect. */
+    /** If set, mark requests succeed but have no effect. */
     volatile boolean forgetsMarks;
-    /** It cannot reach the master. */
+    /** If set, the server cannot reach the master. */
     volatile boolean isCutOff;
 
     /** Runs before each mark. */

@@ -6,7 +6,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The commands that change the masters, with a master that answers over a real socket. */
+/** Tests the Raft membership commands against a fake master on a real socket. */
 class RaftCommandsTest {
     private static final String FIRST = "10.0.0.1:9333.19333";
     private static final String SECOND = "10.0.0.2:9333.19333";

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Shells that are given lines, against servers that answer over real sockets. */
+/** Tests shell commands against fake servers on real sockets. */
 class ShellTest {
     private final FakeCluster cluster;
 

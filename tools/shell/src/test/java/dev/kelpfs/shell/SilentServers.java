@@ -19,8 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Servers that accept connections and never answer, as one shell sees them. A call to such a server ends with its deadline, and the time
- * until then passes at once. So a test does not wait, and still sees how long a command takes. A call without a deadline takes a year.
+ * Simulates, for one shell, servers that accept connections but never respond. A call to such a server fails with its
+ * deadline exceeded, and the simulated clock jumps to that deadline. A test can therefore measure how long a command
+ * takes without waiting. A call without a deadline takes a year.
  */
 final class SilentServers implements Ticker {
     private static final Duration ENDLESS = Duration.ofDays(365);
@@ -30,12 +31,16 @@ final class SilentServers implements Ticker {
     private final Set<String> silent = ConcurrentHashMap.newKeySet();
     private final AtomicLong nanos = new AtomicLong();
 
-    /** @param others to the servers that answer */
+    /**
+     * Creates the simulation.
+     *
+     * @param others channels to the responsive servers
+     */
     SilentServers(RpcChannels others) {
         this.others = others;
     }
 
-    /** From now on this server does not answer. */
+    /** Makes a server unresponsive. */
     SilentServers silence(ServerAddress server) {
         silent.add(server.grpc());
         return this;
@@ -45,15 +50,16 @@ final class SilentServers implements Ticker {
         return new RpcChannels(Connection::new);
     }
 
-    /** The time that has passed. If calls ran side by side, it is longer than that. */
+    /** Returns the simulated elapsed time. Concurrent calls add up, so this may overstate it. */
     @Override
     public long nanos() {
         return nanos.get();
     }
 
-    /** Lets this time pass. */
+    /** Advances the simulated clock. */
     void pause(Duration time) throws InterruptedException {
-        // Commands renew the lock themselves if it is late; a thread that never really sleeps would renew it all the time.
+        // Park the renewal thread, which would spin without real sleeps. Commands renew the lock themselves when it is
+        // overdue.
         if (Thread.currentThread().getName().equals(LOCK_THREAD)) new CountDownLatch(1).await();
         nanos.addAndGet(time.toNanos());
     }
@@ -80,7 +86,7 @@ final class SilentServers implements Ticker {
             return ConnectivityState.READY;
         }
 
-        /** The owner of the other channels closes them. */
+        /** Does nothing; the underlying channels are closed by their owner. */
         @Override
         public ManagedChannel shutdown() {
             return this;

@@ -29,19 +29,20 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Every command against servers that accept connections and never answer. Each must fail with the name of the silent server, within the
- * time given in the help of {@code weed shell}. No time passes meanwhile, except in the test with real connections.
+ * Runs every command against servers that accept connections but never respond. Each must fail, reporting the
+ * unresponsive server, within the time stated in the {@code weed shell} help. Time is simulated, except in the tests
+ * with real connections.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class SilentServersTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
-    /** The line that makes the master silent. */
+    /** Duration of the {@code sleep} command that signals the master to stop responding. */
     private static final Duration SIGNAL = Duration.ofSeconds(7777);
     private static final ServerAddress FILER = new ServerAddress("127.0.0.1", 8888, 18888);
     private static final int NEAR_PORT = 18080;
     private static final int FAR_PORT = 18081;
 
-    /** Commands that contact only masters, as there is no filer. */
+    /** Commands that contact only masters when there is no filer. */
     private static final List<String> ASK_MASTERS = List.of(
             "cluster.filers", "cluster.forget", "cluster.raft.add", "cluster.raft.ps", "cluster.raft.remove",
             "cluster.raft.transferLeader", "cluster.repairs", "cluster.status", "collection.delete", "collection.list",
@@ -115,7 +116,9 @@ class SilentServersTest {
         realConnectionEnds("fs.ls /", "127.0.0.1:8888");
     }
 
-    /** As when a server is paused with {@code kill -STOP}: the kernel accepts connections, but no program reads from them. */
+    /**
+     * Simulates a server paused with {@code kill -STOP}: the kernel accepts connections, but nothing reads from them.
+     */
     private void realConnectionEnds(String line, String silentServer) throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 1000, InetAddress.getLoopbackAddress())) {
             cluster.master.volumes.add(FakeMaster.volume(3, "").build());
@@ -139,14 +142,14 @@ class SilentServersTest {
     }
 
     private void check(String line, SilentServers servers, String silentServer, Ended ended) {
-        // The list of servers is complete, with the state of each.
+        // cluster.ps succeeds: it lists every server along with its state.
         boolean isList = line.startsWith("cluster.ps") && ended.out().contains("request timed out");
         softly.assertThat(ended.isGood()).as("%s: %s", line, ended).isEqualTo(isList);
         softly.assertThat(ended.err() + ended.out()).as(line).contains(silentServer);
         softly.assertThat(Duration.ofNanos(servers.nanos())).as("%s: %s", line, ended).isLessThanOrEqualTo(LIMIT);
     }
 
-    /** Two silent servers, with something to do for every command. */
+    /** Sets up two unresponsive volume servers, with work for every command. */
     private void fill() {
         cluster.master.volumeServerGrpcPort = NEAR_PORT;
         cluster.master.maxVolumes = 20;

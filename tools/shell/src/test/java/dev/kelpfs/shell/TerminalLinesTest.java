@@ -14,7 +14,7 @@ import org.jline.terminal.impl.DumbTerminal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Lines from a terminal, and their history file, which is in a directory that all users can write to. */
+/** Tests terminal input and its history file, which is stored in a world-writable directory. */
 @ExtendWith(TestDirectories.class)
 class TerminalLinesTest {
     @Test
@@ -38,7 +38,7 @@ class TerminalLinesTest {
         assertThat(unwritable).isDirectory();
     }
 
-    /** Runs a shell at a terminal with these typed lines. */
+    /** Types the given lines at a terminal. */
     private static void type(Path history, String... typed) throws IOException {
         byte[] keys = (String.join("\r", typed) + "\r").getBytes(StandardCharsets.UTF_8);
         DumbTerminal terminal =

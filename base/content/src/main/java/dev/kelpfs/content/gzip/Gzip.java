@@ -17,18 +17,18 @@ public final class Gzip {
     /** Number of bytes that {@link #hasMagic} needs. */
     public static final int MAGIC_BYTES = 2;
 
-    /** Larger results are not inflated: a small file could take hours (gzip bomb). */
+    /** Maximum inflated size. Protects against gzip bombs, where a small file could take hours to inflate. */
     public static final long MAX_PLAIN_BYTES = 4L << 30;
 
     private static final int COPY_BYTES = 16 << 10;
     private static final int FIRST_MAGIC = 0x1f;
     private static final int SECOND_MAGIC = 0x8b;
-    /** Weight 0 means "not accepted". (SeaweedFS ignores that.) */
+    /** Matches a q-value of 0, which means "not acceptable". SeaweedFS ignores it. */
     private static final Pattern REFUSED = Pattern.compile("gzip\\s*;\\s*q=0(\\.0*)?\\s*(,|$)", Pattern.CASE_INSENSITIVE);
 
     private Gzip() {}
 
-    /** Whether the client accepts {@code Content-Encoding: gzip}. */
+    /** Returns whether the client accepts {@code Content-Encoding: gzip}. */
     public static boolean isAcceptedBy(Request request) {
         String accepted = request.headers().get(HttpHeaderNames.ACCEPT_ENCODING);
         if (accepted == null) return false;
@@ -37,7 +37,7 @@ public final class Gzip {
                 && !(accepted.indexOf(';', gzip) > 0 && REFUSED.matcher(accepted).region(gzip, accepted.length()).lookingAt());
     }
 
-    /** Whether files of this type are compressed. The whole type is compared, parameters included. */
+    /** Returns whether files of this type should be compressed. Matches against the full type, including parameters. */
     public static boolean isCompressibleType(String mime) {
         return mime.startsWith("text/")
                 || (mime.startsWith("application/") && (mime.endsWith("xml") || mime.endsWith("script")))
@@ -45,12 +45,12 @@ public final class Gzip {
                 || mime.equals("audio/x-pn-wav");
     }
 
-    /** Whether the compressed form is used: only if it is smaller than 90 % of the original. */
+    /** Returns whether the compressed form is worth keeping, i.e. is under 90% of the original size. */
     static boolean isWorthKeeping(long compressedBytes, long plainBytes) {
         return compressedBytes * 10 < plainBytes * 9;
     }
 
-    /** Whether the data starts with the magic number of gzip. */
+    /** Returns whether the data starts with the gzip magic number. */
     public static boolean hasMagic(ByteBuffer data) {
         return data.remaining() >= MAGIC_BYTES
                 && (data.get(data.position()) & 0xff) == FIRST_MAGIC
@@ -58,10 +58,10 @@ public final class Gzip {
     }
 
     /**
-     * Compresses the remaining bytes of the buffers, without changing their positions. Stops as soon as the result is
-     * too large to be used, to save memory. For virtual threads.
+     * Compresses the remaining bytes of the buffers without changing their positions. To save memory, stops as soon as
+     * the output is too large to be worth keeping. Intended for virtual threads.
      *
-     * @return the pieces of the compressed data; empty if it did not shrink enough
+     * @return the compressed data in segments, or empty if it did not shrink enough
      */
     public static Optional<List<ByteBuffer>> compress(List<ByteBuffer> data) {
         long plainBytes = data.stream().mapToLong(ByteBuffer::remaining).sum();
@@ -90,7 +90,10 @@ public final class Gzip {
         return new GZIPInputStream(packed, COPY_BYTES);
     }
 
-    /** A stream of the bytes in a buffer. Its {@code available} is exact, because gzip readers use it to find further members. */
+    /**
+     * Returns a stream over a buffer. Its {@code available} is exact, because gzip readers rely on it to detect
+     * additional members.
+     */
     public static InputStream stream(ByteBuffer data) {
         ByteBuffer rest = data.duplicate();
         return new InputStream() {

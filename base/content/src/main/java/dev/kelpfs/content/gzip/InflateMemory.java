@@ -2,9 +2,9 @@ package dev.kelpfs.content.gzip;
 
 import java.util.concurrent.Semaphore;
 
-/** Limits the memory for decompressing files for clients. Never blocks. Safe for all threads. */
+/** Limits the memory used to decompress files for clients. Never blocks. Thread-safe. */
 public final class InflateMemory {
-    /** Memory for one file in addition to its compressed data. */
+    /** Per-file memory overhead, in addition to the compressed data. */
     public static final long BYTES_PER_FILE = 128 << 10;
 
     private static final int UNIT_BYTES = 1024;
@@ -17,12 +17,16 @@ public final class InflateMemory {
         free = new Semaphore(units, true);
     }
 
-    /** Reserves memory if it is free now. */
+    /** Reserves memory if it is available immediately. */
     public boolean tryAcquire(long bytes) {
         return free.tryAcquire(capped(bytes));
     }
 
-    /** @param bytes same number as in {@link #tryAcquire} */
+    /**
+     * Releases reserved memory.
+     *
+     * @param bytes the value passed to {@link #tryAcquire}
+     */
     public void release(long bytes) {
         free.release(capped(bytes));
     }

@@ -11,8 +11,9 @@ import java.util.function.Supplier;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Decompresses gzip data for clients that do not accept it. The data is inflated twice: first to find its length and
- * any damage before the first byte is sent, then to send it. This needs little memory, whatever the length.
+ * Decompresses gzip data for clients that do not accept it. The data is inflated twice: once to determine its length
+ * and detect corruption before the first byte is sent, and again to send it. Memory use is small regardless of the
+ * length.
  */
 public final class InflatedContent implements ContentSource {
     private static final int PIECE_BYTES = 16 << 10;
@@ -28,10 +29,10 @@ public final class InflatedContent implements ContentSource {
     }
 
     /**
-     * Inflates the data once, to find its length.
+     * Inflates the data once to determine its length.
      *
-     * @param compressed opens a new stream of the compressed bytes each time
-     * @param onClose frees what {@code compressed} reads from; called by {@link #close}, and if this throws
+     * @param compressed opens a new stream of the compressed bytes on each call
+     * @param onClose releases the source behind {@code compressed}; called by {@link #close}, or if this method throws
      * @throws IOException if the data is not a complete gzip stream
      * @throws HttpException 500 if it inflates to more than {@link Gzip#MAX_PLAIN_BYTES}
      */

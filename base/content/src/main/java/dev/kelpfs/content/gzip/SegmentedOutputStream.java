@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects bytes in a list of buffers, so that growing needs no copying. For one thread. */
+/** Collects bytes in a list of buffers, so that it grows without copying. Not thread-safe. */
 final class SegmentedOutputStream extends OutputStream {
     private static final int FIRST_PIECE_BYTES = 4 << 10;
     private static final int PIECE_BYTES = 64 << 10;
@@ -40,7 +40,7 @@ final class SegmentedOutputStream extends OutputStream {
         return bytes;
     }
 
-    /** All that was written, in order. */
+    /** Returns the written data, in order. */
     List<ByteBuffer> pieces() {
         List<ByteBuffer> pieces = new ArrayList<>(full);
         pieces.add(last.duplicate().flip());

@@ -14,8 +14,9 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /**
- * Compresses and inflates small data on the calling thread, which may be an event loop: it takes some ten microseconds. Native compressors
- * are kept, because making one takes longer than a small file. Safe for all threads.
+ * Compresses and inflates small payloads on the calling thread, which may be an event loop: a call takes tens of
+ * microseconds. Native compressors are pooled, because creating one costs more than processing a small file.
+ * Thread-safe.
  *
  * <pre>
  * 1f 8b | method 8 | flags 0 | time u32 | extra, system | deflated data | CRC-32 u32 LE | length u32 LE
@@ -24,7 +25,7 @@ import java.util.zip.Inflater;
  * <p>Source: RFC 1952.
  */
 public final class SmallGzip {
-    /** Largest data to compress, and largest compressed data to inflate. */
+    /** Maximum input size, for both compression and inflation. */
     public static final int MAX_BYTES = 16 << 10;
 
     private static final int MAX_PLAIN_BYTES = 64 << 10;
@@ -39,20 +40,20 @@ public final class SmallGzip {
     private SmallGzip() {}
 
     /**
-     * Compresses the remaining bytes of the buffers, without changing their positions.
+     * Compresses the remaining bytes of the buffers without changing their positions.
      *
-     * @param data at most {@link #MAX_BYTES} in all
+     * @param data at most {@link #MAX_BYTES} in total
      * @return empty if the data did not shrink enough
      */
     public static Optional<ByteBuffer> compress(List<ByteBuffer> data) {
         int bytes = 0;
         for (ByteBuffer part : data) bytes += part.remaining();
-        // Longer results are of no use.
+        // Output larger than the input would be discarded anyway.
         ByteBuffer packed = ByteBuffer.allocate(HEADER_BYTES + TRAILER_BYTES + bytes).order(ByteOrder.LITTLE_ENDIAN);
         packed.put((byte) (MAGIC >> Byte.SIZE)).put((byte) MAGIC).put(DEFLATED).position(HEADER_BYTES);
         CRC32 sum = new CRC32();
         Deflater kept = DEFLATERS.poll();
-        // Higher levels take up to three times as long and save a few percent.
+        // Higher levels take up to three times as long and save only a few percent.
         Deflater deflater = kept != null ? kept : new Deflater(Deflater.BEST_SPEED, true);
         try {
             for (ByteBuffer part : data) {
@@ -81,8 +82,9 @@ public final class SmallGzip {
     /**
      * Inflates gzip data into a new buffer.
      *
-     * @param packed not changed; still owned by the caller
-     * @return empty if it is too large, damaged, or gzip of an unusual form: {@link Gzip#inflating} tells
+     * @param compressed the input; not modified, and the caller retains ownership
+     * @return empty if the data is too large, corrupt, or an unusual gzip variant; fall back to {@link Gzip#inflating}
+     *     to find out which
      */
     public static Optional<ByteBuf> inflate(ByteBuf packed, ByteBufAllocator buffers) {
         int start = packed.readerIndex();
@@ -92,7 +94,7 @@ public final class SmallGzip {
         if (!isUsual) return Optional.empty();
         int plainBytes = packed.getIntLE(start + bytes - Integer.BYTES);
         if (plainBytes < 0 || plainBytes > MAX_PLAIN_BYTES) return Optional.empty();
-        // With a byte to spare, the end of the data is noticed in one call.
+        // One spare byte lets a single call detect the end of the stream.
         ByteBuf plain = buffers.directBuffer(plainBytes + 1);
         boolean isWhole = false;
         try {
@@ -105,7 +107,7 @@ public final class SmallGzip {
         }
     }
 
-    /** Whether exactly the trailer is left over. */
+    /** Inflates into the target and returns whether exactly the trailer remains. */
     private static boolean inflate(ByteBuffer packed, ByteBuffer target) {
         Inflater kept = INFLATERS.poll();
         Inflater inflater = kept != null ? kept : new Inflater(true);

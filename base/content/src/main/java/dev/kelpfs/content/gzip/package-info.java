@@ -1,6 +1,6 @@
 /**
- * Gzip for whole files: {@link dev.kelpfs.content.gzip.Gzip} compresses files and decides when to;
- * {@link dev.kelpfs.content.gzip.InflatedContent} decompresses stored files while they are sent.
+ * Whole-file gzip support. {@link dev.kelpfs.content.gzip.Gzip} compresses files and decides when to do so;
+ * {@link dev.kelpfs.content.gzip.InflatedContent} decompresses stored files on the fly.
  */
 @NullMarked
 package dev.kelpfs.content.gzip;

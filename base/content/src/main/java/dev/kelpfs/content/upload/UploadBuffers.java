@@ -13,14 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Holds the data of one large upload in pooled buffers. Reserves {@link UploadMemory} before the buffers are filled:
- * all at once if the length is known, else in steps. For one thread; closing frees buffers and memory.
+ * Holds the data of one large upload in pooled buffers. Reserves {@link UploadMemory} before filling them: up front if
+ * the length is known, otherwise incrementally. Closing releases the buffers and the reservation. Not thread-safe.
  */
 public final class UploadBuffers implements AutoCloseable {
     private static final int PIECE_BYTES = 256 << 10;
-    /** Reservations and buffers are multiples of this. */
+    /** Granularity of reservations and buffer sizes. */
     private static final int UNIT_BYTES = 64 << 10;
-    /** Size of one reservation for a body of unknown length. */
+    /** Reservation increment for a body of unknown length. */
     public static final long STEP_BYTES = 1 << 20;
 
     private final UploadMemory memory;
@@ -32,16 +32,18 @@ public final class UploadBuffers implements AutoCloseable {
     private final List<ByteBuf> pieces = new ArrayList<>();
     private final List<Long> shares = new ArrayList<>();
     private long sharedBytes;
-    /** Reserved bytes without a buffer yet. */
+    /** Bytes reserved but not yet backed by a buffer. */
     private long roomBytes;
     private long bytes;
-    /** All bytes read, including other parts of a form. */
+    /** Total bytes read, including other form parts. */
     private long receivedBytes;
     /** Time of the first reservation, on the monotonic clock. */
     private long sharedSinceNanos;
 
     /**
-     * @param client address of the client
+     * Creates buffers for one upload.
+     *
+     * @param client the client's address
      * @param limitBytes maximum size of the data
      * @param maxWait how long to wait for memory
      */
@@ -58,7 +60,7 @@ public final class UploadBuffers implements AutoCloseable {
     /**
      * Reserves memory in advance.
      *
-     * @throws BusyException if it did not become free in time
+     * @throws BusyException if the memory did not become available in time
      */
     public void reserve(long bytesAhead) throws InterruptedException, BusyException {
         long share = (bytesAhead + UNIT_BYTES - 1) / UNIT_BYTES * UNIT_BYTES;
@@ -74,8 +76,9 @@ public final class UploadBuffers implements AutoCloseable {
     /**
      * Reads a body to its end.
      *
-     * @throws HttpException 400 above the limit
-     * @throws BusyException if no memory became free in time, or the upload is too slow while others wait for memory
+     * @throws HttpException 400 if it exceeds the size limit
+     * @throws BusyException if no memory became available in time, or the upload is too slow while others are waiting
+     *     for memory
      */
     void readAll(BodyReader body) throws IOException, InterruptedException, BusyException {
         while (true) {
@@ -104,7 +107,7 @@ public final class UploadBuffers implements AutoCloseable {
         return new BusyException("upload too slow while other uploads are waiting for memory: received " + receivedBytes + " of " + sharedBytes + " bytes in " + ticker.since(sharedSinceNanos).toSeconds() + " s; nothing was stored; retry, in smaller pieces if the connection is slow");
     }
 
-    /** The error for a file above the limit. */
+    /** Returns the error for a file that exceeds the size limit. */
     public static HttpException overLimit(long limitBytes) {
         return new HttpException(400, "file over the limited " + limitBytes + " bytes; split it, or raise"
                 + " -fileSizeLimitMB (-volume.fileSizeLimitMB of weed server)");
@@ -118,7 +121,7 @@ public final class UploadBuffers implements AutoCloseable {
         bytes = 0;
     }
 
-    /** The data read so far. */
+    /** Returns the data read so far. */
     List<ByteBuffer> data() {
         return pieces.stream().filter(ByteBuf::isReadable).map(ByteBuf::nioBuffer).toList();
     }
@@ -130,7 +133,7 @@ public final class UploadBuffers implements AutoCloseable {
         shares.clear();
     }
 
-    /** No memory is free for this upload; the client must send it again. */
+    /** Thrown when no memory is available for an upload; the client must retry. */
     public static final class BusyException extends Exception {
         private static final long serialVersionUID = 1L;
 

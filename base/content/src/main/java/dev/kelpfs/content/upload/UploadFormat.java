@@ -12,25 +12,25 @@ import io.netty.handler.codec.http.HttpMethod;
 /**
  * The format of an upload's body.
  *
- * <p>Source: docs/protocol/volume-server.md, Uploading a file. A body that calls itself a url-encoded form is a file like any
- * other: {@code curl --data-binary @file} and {@code wget --body-file} send files so when they are told no type. (SeaweedFS
- * looks for fields in it, stores nothing, and answers 201.) A form is a form with PUT too, as {@code curl -X PUT -F} sends it. (
- * SeaweedFS stores the form as the file.)
+ * <p>Source: docs/protocol/volume-server.md, Uploading a file. A body labeled as a url-encoded form is treated as a raw
+ * file, because {@code curl --data-binary @file} and {@code wget --body-file} use that type by default. (SeaweedFS
+ * parses it for fields, stores nothing, and returns 201.) A multipart form is also recognized on PUT, as sent by
+ * {@code curl -X PUT -F}. (SeaweedFS stores the form itself as the file.)
  */
 public sealed interface UploadFormat {
     /** The media type of a form. */
     String FORM = "multipart/form-data";
 
-    /** A form, one part of which is the file. */
+    /** A multipart form with the file in one of its parts. */
     record Multipart(Boundary boundary) implements UploadFormat {}
 
     /** The body is the file. */
     record Raw() implements UploadFormat {}
 
     /**
-     * Determines the format from method and content type.
+     * Determines the format from the method and content type.
      *
-     * @throws MultipartException if the boundary of a form is missing or invalid
+     * @throws MultipartException if a form's boundary is missing or invalid
      * @throws HttpException 400 if the type is malformed
      */
     static UploadFormat of(Request request) throws MultipartException {
@@ -52,7 +52,7 @@ public sealed interface UploadFormat {
         }
     }
 
-    /** Whether this is a type without parameters, as in nearly all uploads. */
+    /** Returns whether the type has no parameters, which is true of nearly all uploads. */
     private static boolean isBare(String contentType) {
         int slash = -1;
         for (int i = 0; i < contentType.length(); i++) {

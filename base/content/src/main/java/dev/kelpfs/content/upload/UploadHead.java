@@ -13,20 +13,23 @@ import java.util.Locale;
 /**
  * The metadata of an uploaded file.
  *
- * @param name file name; empty for none
- * @param mime media type to keep; empty for none
- * @param encoding how the data is encoded: {@link #GZIP}, another {@code Content-Encoding} as it came, or empty for none
- * @param expectedMd5 base64 of the MD5 that the plain data must have; empty for none
+ * @param name file name, or empty if none
+ * @param mime media type to store, or empty if none
+ * @param encoding content encoding: {@link #GZIP}, any other {@code Content-Encoding} as received, or empty if none
+ * @param expectedMd5 expected base64 MD5 of the uncompressed data, or empty if none
  */
 public record UploadHead(String name, String mime, String encoding, String expectedMd5) {
-    /** The encoding that servers undo for clients that do not accept it. */
+    /** The encoding that servers decode for clients that do not accept it. */
     public static final String GZIP = "gzip";
 
     private static final String OCTET_STREAM = "application/octet-stream";
-    /** The type that curl and wget send by default; it says nothing about the file. */
+    /** The default type sent by curl and wget; it carries no information about the file. */
     private static final String DEFAULT_OF_CLIENTS = "application/x-www-form-urlencoded";
 
-    /** Metadata of a raw upload: the name is from {@code Content-Disposition}, else the last component of the path. */
+    /**
+     * Returns the metadata of a raw upload. The name comes from {@code Content-Disposition}, falling back to the last
+     * path component.
+     */
     static UploadHead ofRaw(Request request, MediaTypeRule rule) {
         String disposition = request.header(HttpHeaderNames.CONTENT_DISPOSITION).orElse("");
         String given = disposition.contains("name=") ? nameIn(disposition) : "";
@@ -38,7 +41,7 @@ public record UploadHead(String name, String mime, String encoding, String expec
         return new UploadHead(name, type, encoding, request.header(HttpHeaderNames.CONTENT_MD5).orElse(""));
     }
 
-    /** Metadata of a file in a form. */
+    /** Returns the metadata of a file in a form. */
     static UploadHead ofPart(Request request, PartHeaders part, String name, MediaTypeRule rule) {
         String type = HeaderText.fromWire(part.contentType().orElse(""));
         String mime = switch (rule) {
@@ -48,12 +51,12 @@ public record UploadHead(String name, String mime, String encoding, String expec
         };
         FileFormRules.requireNoMetadata(part);
         String md5 = request.header(HttpHeaderNames.CONTENT_MD5).filter(text -> !text.isEmpty()).or(part::contentMd5).orElse("");
-        // The form itself was read without decoding, so the header of the request means the file, too.
+        // The form was parsed without decoding, so the request's encoding header also applies to the file.
         String encoding = part.contentEncoding().or(() -> request.header(HttpHeaderNames.CONTENT_ENCODING)).orElse("");
         return new UploadHead(name, mime, encoding(encoding), md5);
     }
 
-    /** Whether the data is gzip. */
+    /** Returns whether the data is gzip-compressed. */
     public boolean compressed() {
         return encoding.equals(GZIP);
     }
@@ -66,7 +69,11 @@ public record UploadHead(String name, String mime, String encoding, String expec
         };
     }
 
-    /** @param guess type by the extension of the name; empty for none */
+    /**
+     * Chooses the media type to store for a form part.
+     *
+     * @param guess the type derived from the file extension, or empty if none
+     */
     static String partMime(String given, String guess) {
         if (!given.isEmpty() && !given.equals(OCTET_STREAM) && !given.equals(guess)) return given;
         return guess.equals(OCTET_STREAM) ? "" : guess;
@@ -86,7 +93,7 @@ public record UploadHead(String name, String mime, String encoding, String expec
         }
     }
 
-    /** Last component of a file name that a client sent, with either kind of slash. */
+    /** Returns the last component of a client-supplied file name, splitting on slashes and backslashes. */
     static String baseName(String fileName) {
         int end = fileName.length();
         while (end > 0 && isSlash(fileName.charAt(end - 1))) end--;

@@ -13,24 +13,24 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Limits the memory for the bodies of all running uploads, fairly between clients. An upload reserves memory before its
- * body is read, and releases it when the file is stored. Requests are granted in their order, except that a client that
- * has half of the memory waits for those with less. While others wait, an upload that is too slow loses its memory
- * ({@link #mustRelease}). Clients are identified by address. Safe for all threads.
+ * Limits the memory used by in-flight upload bodies and shares it fairly between clients. An upload reserves memory
+ * before its body is read and releases it once the file is stored. Requests are granted in FIFO order, except that a
+ * client holding half of the memory yields to clients holding less. Under contention, a slow upload loses its
+ * reservation ({@link #mustRelease}). Clients are identified by address. Thread-safe.
  */
 public final class UploadMemory {
-    /** Time before a slow upload can lose its memory. */
+    /** Grace period before a slow upload can lose its reservation. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
-    /** After that time, uploads must fill their share within this time, at an even rate, while others wait. */
+    /** After the grace period, a contended upload must be on pace to fill its reservation within this time. */
     private static final long FILL_NANOS = TimeUnit.SECONDS.toNanos(120);
-    /** Time within which a refused client is expected to retry. */
+    /** Time within which a rejected client is expected to retry. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final long totalBytes;
     private final Ticker ticker;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** Guarded by {@code lock}, as are the next two. */
+    /** This field and the next two are guarded by {@code lock}. */
     @GuardedBy("lock")
     private final List<Waiter> waiters = new ArrayList<>();
     @GuardedBy("lock")
@@ -62,9 +62,9 @@ public final class UploadMemory {
     }
 
     /**
-     * Waits for a share. A body above the limit gets the whole memory and runs alone.
+     * Blocks until the memory is reserved. A body larger than the limit reserves all memory and runs alone.
      *
-     * @return false if it did not become free in time
+     * @return false on timeout
      */
     boolean acquire(InetAddress client, long bytes, Duration maxWait) throws InterruptedException {
         lock.lockInterruptibly();
@@ -84,7 +84,7 @@ public final class UploadMemory {
                 if (waiter.granted) free(client, waiter.bytes);
                 throw interrupted;
             } finally {
-                // The next in the queue may fit where this one did not.
+                // The next waiter may fit even though this one did not.
                 if (waiters.remove(waiter)) grant();
             }
         } finally {
@@ -92,7 +92,11 @@ public final class UploadMemory {
         }
     }
 
-    /** @param bytes same number as in {@link #acquire} */
+    /**
+     * Releases a reservation.
+     *
+     * @param bytes the value passed to {@link #acquire}
+     */
     void release(InetAddress client, long bytes) {
         lock.lock();
         try {
@@ -103,9 +107,9 @@ public final class UploadMemory {
     }
 
     /**
-     * Whether an upload loses its share, because it is too slow and others wait.
+     * Returns whether an upload must give up its reservation because it is too slow while others are waiting.
      *
-     * @param sharedBytes size of the share
+     * @param reservedBytes size of the reservation
      * @param receivedBytes bytes received so far
      * @param sinceNanos time of the reservation, on the monotonic clock
      */
@@ -116,13 +120,13 @@ public final class UploadMemory {
         return contended && isTooSlow(sharedBytes, receivedBytes, now - sinceNanos);
     }
 
-    /** Whether less was received than a share filled evenly would hold by now. */
+    /** Returns whether the upload is behind the steady rate needed to fill its reservation in time. */
     static boolean isTooSlow(long sharedBytes, long receivedBytes, long heldNanos) {
         if (heldNanos <= GRACE_NANOS) return false;
         return receivedBytes < (double) sharedBytes * (heldNanos - GRACE_NANOS) / FILL_NANOS;
     }
 
-    /** Number of waiting uploads. */
+    /** Returns the number of waiting uploads. */
     int waiting() {
         lock.lock();
         try {
@@ -136,7 +140,6 @@ public final class UploadMemory {
         return Math.min(totalBytes, bytes);
     }
 
-    /** The caller holds the lock. */
     @GuardedBy("lock")
     private void free(InetAddress client, long bytes) {
         freeBytes += bytes;
@@ -144,7 +147,7 @@ public final class UploadMemory {
         grant();
     }
 
-    /** Grants free memory to waiting uploads. Large requests are not overtaken by small ones. The caller holds the lock. */
+    /** Grants free memory to waiting uploads. Small requests do not overtake large ones. */
     @GuardedBy("lock")
     private void grant() {
         while (!waiters.isEmpty()) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the file in the body of an upload and keeps it in memory. In a form, it is the part with a file name, or the first
+ * Extracts the file from an upload body into memory. In a form, the file is the part with a file name, or the first
  * part if none has one.
  *
  * <p>Source: docs/protocol/volume-server.md, Uploading a file.
@@ -26,11 +26,12 @@ public final class UploadParser {
     private UploadParser() {}
 
     /**
-     * Parses a body that is in memory without copying it; for any thread.
+     * Parses an in-memory body without copying it. May be called from any thread.
      *
-     * @param body still owned by the caller; the file is a view of it
+     * @param body the body; the caller retains ownership, and the returned file is a view of it
      * @throws HttpException 400 for a form without parts
-     * @throws IOException for a form with several files, or with {@linkplain FileFormRules fields} that would have no effect
+     * @throws IOException for a form with multiple files, or with {@linkplain FileFormRules fields} that would have no
+     *     effect
      */
     public static UploadedFile inMemory(Request request, UploadFormat format, MediaTypeRule rule, ByteBuf body)
             throws IOException {
@@ -55,11 +56,11 @@ public final class UploadParser {
     }
 
     /**
-     * Reads a body that comes as a stream; for virtual threads.
+     * Reads a streamed body. Intended for virtual threads.
      *
-     * @param buffers receive the data; the file is a view of them
-     * @throws HttpException 400 for a form without parts, or a file above the limit of the buffers
-     * @throws UploadBuffers.BusyException if there is no memory for it
+     * @param buffers destination for the data; the returned file is a view of them
+     * @throws HttpException 400 for a form without parts, or a file that exceeds the buffers' limit
+     * @throws UploadBuffers.BusyException if no memory is available
      */
     public static UploadedFile streamed(Request request, UploadFormat format, MediaTypeRule rule, UploadBuffers buffers)
             throws IOException, InterruptedException, UploadBuffers.BusyException {

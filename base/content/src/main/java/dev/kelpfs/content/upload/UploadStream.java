@@ -9,15 +9,16 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The file in the body of an upload as a stream, for servers that split it into chunks. For one virtual thread.
+ * The file in an upload body, exposed as a stream for servers that split it into chunks. Confined to one virtual
+ * thread.
  *
- * @param data the bytes of the file
+ * @param data the file content
  */
 public record UploadStream(UploadHead head, BodyReader data) {
     /**
-     * Starts reading. In a form, parts before the first one with a file name are skipped.
+     * Opens the stream. In a form, skips to the first part with a file name.
      *
-     * @throws HttpException 400 if no part of the form has a file name
+     * @throws HttpException 400 if no form part has a file name
      */
     public static UploadStream open(Request request, UploadFormat format, MediaTypeRule rule) throws IOException {
         return switch (format) {
@@ -31,7 +32,7 @@ public record UploadStream(UploadHead head, BodyReader data) {
         };
     }
 
-    /** Skips to the next part with a file name; empty if there is none. */
+    /** Skips to the next part with a file name, or returns empty if there is none. */
     static Optional<PartHeaders> nextNamed(MultipartReader parts) throws IOException {
         Optional<PartHeaders> next = parts.nextPart();
         while (next.isPresent() && next.get().fileName().isEmpty()) next = parts.nextPart();

@@ -29,7 +29,7 @@ public record UploadedFile(UploadHead head, List<ByteBuffer> data) {
         return new SequenceInputStream(Collections.enumeration(data.stream().map(Gzip::stream).toList()));
     }
 
-    /** The first bytes, fewer if the file is shorter. */
+    /** Returns the first {@code count} bytes, or fewer if the file is shorter. */
     public byte[] start(int count) {
         byte[] start = new byte[(int) Math.min(count, bytes())];
         int at = 0;

@@ -15,21 +15,21 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * User-defined metadata of a file: request headers with the prefix {@code Seaweed-} are stored with it, as one JSON
- * object of strings, and sent as headers of every response. SeaweedFS calls them pairs.
+ * User-defined file metadata. Request headers prefixed with {@code Seaweed-} are stored with the file as a JSON object
+ * of strings, and returned as headers in every response. SeaweedFS calls them pairs.
  *
  * <p>Source: docs/protocol/volume-server.md, Uploading a file; docs/protocol/disk-format.md, Needle record.
  */
 public final class UserMetadata {
-    /** Prefix of these headers, case-insensitive. */
+    /** Case-insensitive prefix of user metadata headers. */
     public static final String PREFIX = "Seaweed-";
 
-    /** JSON must be shorter than this, because its length field has 16 bits. */
+    /** Exclusive limit on the JSON size, whose length field is 16 bits wide. */
     static final int MAX_BYTES = 65_536;
 
     private UserMetadata() {}
 
-    /** The metadata in the headers of a request, by name without the prefix. */
+    /** Extracts the metadata from request headers, keyed by name without the prefix. */
     public static Map<String, String> of(HttpHeaders headers) {
         Map<String, String> metadata = Map.of();
         for (var all = headers.iteratorCharSequence(); all.hasNext(); ) {
@@ -50,7 +50,7 @@ public final class UserMetadata {
         return true;
     }
 
-    /** A header name as Go writes it: a capital at the start and after each dash. */
+    /** Returns Go's canonical form of a header name: capitalized at the start and after each dash. */
     public static String canonicalName(String headerName) {
         StringBuilder name = new StringBuilder(headerName.length());
         boolean capital = true;
@@ -63,9 +63,9 @@ public final class UserMetadata {
     }
 
     /**
-     * The metadata of an upload as it is stored; empty for none.
+     * Encodes upload metadata for storage; the result is empty if there is none.
      *
-     * @throws HttpException 400 if it is too long. (SeaweedFS stores the file without it.)
+     * @throws HttpException 400 if it is too long (SeaweedFS stores the file without it)
      */
     public static byte[] encodeAll(Map<String, String> metadata) {
         byte[] encoded = encode(metadata);
@@ -73,7 +73,7 @@ public final class UserMetadata {
         throw new HttpException(400, "the Seaweed- headers encode to " + MAX_BYTES + " bytes of JSON or more (<, > and & take six bytes each); nothing was stored;" + " send fewer or shorter headers");
     }
 
-    /** The JSON to store, with sorted names; empty if there is none or it is too long. */
+    /** Returns the JSON to store, with sorted keys, or an empty array if there is no metadata or it is too long. */
     public static byte[] encode(Map<String, String> metadata) {
         if (metadata.isEmpty()) return new byte[0];
         JsonObject json = new JsonObject();
@@ -82,7 +82,7 @@ public final class UserMetadata {
         return bytes.length < MAX_BYTES ? bytes : new byte[0];
     }
 
-    /** Parses stored JSON and keeps its order; empty if it is invalid. */
+    /** Parses stored JSON, preserving key order. Returns an empty map if it is invalid. */
     public static Map<String, String> decode(byte[] stored) {
         if (stored.length == 0) return Map.of();
         Map<String, String> metadata = new LinkedHashMap<>();
@@ -99,7 +99,7 @@ public final class UserMetadata {
         }
     }
 
-    /** Initialized by the first file with metadata, because most servers have none. */
+    /** Lazy holder, because most servers never see a file with metadata. */
     private static final class Json {
         static final JsonFactory FACTORY = new JsonFactory();
     }

@@ -1,9 +1,9 @@
 /**
- * Parses uploads, as raw bodies and as forms. {@link dev.kelpfs.content.upload.UploadFormat} is the format of a body,
- * {@link dev.kelpfs.content.upload.UploadParser} reads the file into memory,
- * {@link dev.kelpfs.content.upload.UploadStream} reads it as a stream. {@link dev.kelpfs.content.upload.UploadMemory}
- * limits the memory of large bodies, {@link dev.kelpfs.content.upload.UserMetadata} handles the headers that are stored
- * with a file.
+ * Parses raw and multipart uploads. {@link dev.kelpfs.content.upload.UploadFormat} identifies the body format,
+ * {@link dev.kelpfs.content.upload.UploadParser} reads the file into memory, and
+ * {@link dev.kelpfs.content.upload.UploadStream} streams it. {@link dev.kelpfs.content.upload.UploadMemory} limits the
+ * memory used by large bodies, and {@link dev.kelpfs.content.upload.UserMetadata} handles the headers stored with a
+ * file.
  *
  * <p>Source: docs/protocol/volume-server.md, Uploading a file.
  */

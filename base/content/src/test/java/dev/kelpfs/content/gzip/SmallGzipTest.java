@@ -40,7 +40,7 @@ class SmallGzipTest {
         byte[] content = text(bytes);
         ByteBuffer begin = ByteBuffer.wrap(content, 0, 40);
         ByteBuffer rest = ByteBuffer.wrap(content, 40, bytes - 40).slice();
-        // Twice, because the compressor is used again.
+        // Run twice to cover compressor reuse.
         for (int i = 0; i < 2; i++) {
             ByteBuffer packed = SmallGzip.compress(List.of(begin, rest)).orElseThrow();
             byte[] copy = new byte[packed.remaining()];

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All settings of one process, from files and the environment. Keys are dotted, and case does not matter. The variable
- * {@code WEED_A_B} overrides the key {@code a.b}, even if no file has it. An empty variable is ignored, so that it
- * cannot disable a protection that a file sets. Immutable.
+ * The settings of a process, from files and the environment. Keys are dotted and case-insensitive. The variable
+ * {@code WEED_A_B} overrides the key {@code a.b}, even if no file sets it. Empty variables are ignored, so that they
+ * cannot disable a security setting from a file. Immutable.
  *
  * <p>Source: docs/protocol/configuration.md, Files and environment.
  */
@@ -21,7 +21,7 @@ public final class Configuration {
     private static final List<String> TRUE = List.of("1", "t", "T", "true", "TRUE", "True");
     private static final List<String> FALSE = List.of("0", "f", "F", "false", "FALSE", "False");
 
-    /** A setting from a file: its values (one, unless it is an array), and the file and line. */
+    /** A setting from a file: its values (a single one unless it is an array) and the file and line that define it. */
     record Setting(List<String> values, String where) {
         Setting {
             values = List.copyOf(values);
@@ -33,7 +33,11 @@ public final class Configuration {
     private final List<String> warnings;
     private final Map<String, Path> files;
 
-    /** @param files the files that were found, by their names without {@code .toml} */
+    /**
+     * Creates a configuration.
+     *
+     * @param files the files that were found, keyed by name without {@code .toml}
+     */
     Configuration(Map<String, Setting> byKey, Map<String, String> environment, List<String> warnings, Map<String, Path> files) {
         this.files = Map.copyOf(files);
         this.byKey = new TreeMap<>(byKey);
@@ -41,22 +45,25 @@ public final class Configuration {
         this.warnings = List.copyOf(warnings);
     }
 
-    /** A configuration without files. */
+    /** Creates a configuration from the environment only. */
     public static Configuration of(Map<String, String> environment) {
         return new Configuration(Map.of(), environment, List.of(), Map.of());
     }
 
-    /** Problems of the files, each with the file and the remedy; for the log at start. */
+    /** Returns the problems found in the files, each with the file name and a remedy, for logging at startup. */
     public List<String> warnings() {
         return warnings;
     }
 
-    /** Name of the environment variable that overrides a key. */
+    /** Returns the name of the environment variable that overrides a key. */
     public static String variable(String key) {
         return VARIABLE_PREFIX + key.toUpperCase(Locale.ROOT).replace('.', '_');
     }
 
-    /** The value as text: from the variable, else from the file; empty if neither has one. An array is joined by commas. */
+    /**
+     * Returns the value as text, preferring the environment over files, or empty if it is unset. Arrays are joined with
+     * commas.
+     */
     public Optional<String> text(String key) {
         return find(key).map(setting -> String.join(",", setting.values()));
     }
@@ -65,7 +72,7 @@ public final class Configuration {
         return text(key).orElse(defaultValue);
     }
 
-    /** The values of an array. Text is split at commas, because variables cannot hold arrays. */
+    /** Returns an array value. A single string is split on commas, because environment variables cannot hold arrays. */
     public List<String> texts(String key) {
         Optional<Setting> found = find(key);
         if (found.isEmpty()) return List.of();
@@ -73,7 +80,11 @@ public final class Configuration {
         return values.size() == 1 ? List.of(values.get(0).split(",")) : values;
     }
 
-    /** @throws ConfigurationException if the value is set and is neither true nor false */
+    /**
+     * Returns a boolean value.
+     *
+     * @throws ConfigurationException if the value is set but is neither true nor false
+     */
     public boolean flag(String key, boolean defaultValue) throws ConfigurationException {
         String text = text(key).orElse("");
         if (text.isEmpty()) return defaultValue;
@@ -82,7 +93,11 @@ public final class Configuration {
         throw bad(key, text, "true or false", null);
     }
 
-    /** @throws ConfigurationException if the value is set and is no integer of 64 bits */
+    /**
+     * Returns an integer value.
+     *
+     * @throws ConfigurationException if the value is set but is not a 64-bit integer
+     */
     public long integer(String key, long defaultValue) throws ConfigurationException {
         String text = text(key).orElse("");
         try {
@@ -92,7 +107,11 @@ public final class Configuration {
         }
     }
 
-    /** @throws ConfigurationException if the value is set and is no number */
+    /**
+     * Returns a floating-point value.
+     *
+     * @throws ConfigurationException if the value is set but is not a number
+     */
     public double number(String key, double defaultValue) throws ConfigurationException {
         String text = text(key).orElse("");
         try {
@@ -102,7 +121,11 @@ public final class Configuration {
         }
     }
 
-    /** @throws ConfigurationException if the value is set and is no duration such as {@code 2s} */
+    /**
+     * Returns a duration value.
+     *
+     * @throws ConfigurationException if the value is set but is not a duration such as {@code 2s}
+     */
     public Duration duration(String key, Duration defaultValue) throws ConfigurationException {
         String text = text(key).orElse("");
         try {
@@ -112,17 +135,21 @@ public final class Configuration {
         }
     }
 
-    /** Where the value of a key comes from, for messages: a variable's name, or a file and its line. */
+    /** Describes where a key's value comes from, for use in messages: a variable name, or a file and line. */
     public String origin(String key) {
         return find(key).map(Setting::where).orElse("the default");
     }
 
-    /** The file it was read from, if there was one. @param name without {@code .toml}, such as {@code filer} */
+    /**
+     * Returns the path of a loaded file, if it was found.
+     *
+     * @param name the file name without {@code .toml}, such as {@code filer}
+     */
     public Optional<Path> file(String name) {
         return Optional.ofNullable(files.get(name));
     }
 
-    /** Keys that files set, in lower case, sorted. */
+    /** Returns the keys set in files, lower-cased and sorted. */
     public List<String> keysInFiles() {
         return List.copyOf(byKey.keySet());
     }

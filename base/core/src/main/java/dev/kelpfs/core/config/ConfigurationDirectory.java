@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The directories that are searched for configuration files, in this order.
+ * The ordered search path for configuration files.
  *
  * <p>Source: docs/protocol/configuration.md, Files and environment.
  */
@@ -16,8 +16,10 @@ public record ConfigurationDirectory(List<Path> directories) {
     }
 
     /**
-     * @param configDirectory value of {@code -config_dir}; empty is none
-     * @param home home directory of the user, when there is one
+     * Creates the standard search path.
+     *
+     * @param configDirectory the value of {@code -config_dir}, or empty if unset
+     * @param home the user's home directory, if any
      */
     public static ConfigurationDirectory of(String configDirectory, Optional<Path> home) {
         List<Path> places = new ArrayList<>();

@@ -3,8 +3,8 @@ package dev.kelpfs.core.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An invalid configuration, with which a process must not start. The message says where the error is, what was expected
- * and what to do.
+ * Thrown for an invalid configuration that must prevent startup. The message states where the error is, what was
+ * expected and how to fix it.
  */
 public final class ConfigurationException extends Exception {
     private static final long serialVersionUID = 1L;

@@ -15,8 +15,8 @@ import org.tomlj.TomlParseError;
 import org.tomlj.TomlParseResult;
 
 /**
- * Finds, reads and merges the configuration files of a process. For each file name, the first directory that has the
- * file wins. All files share one key space; a later file replaces the keys of an earlier one.
+ * Finds, reads and merges a process's configuration files. For each file name, the first directory that contains it
+ * wins. All files share one key space, and later files override earlier ones.
  *
  * <p>Source: docs/protocol/configuration.md, Files and environment.
  */
@@ -28,7 +28,11 @@ public final class ConfigurationLoader {
     private final Map<String, String> environment;
     private final KnownKeys keys;
 
-    /** @param keys all keys that files may hold; others cause a warning */
+    /**
+     * Creates a loader.
+     *
+     * @param keys all keys allowed in files; any other key produces a warning
+     */
     public ConfigurationLoader(ConfigurationDirectory place, TextFileReader files, Map<String, String> environment, KnownKeys keys) {
         this.keys = keys;
         this.place = place;
@@ -37,9 +41,9 @@ public final class ConfigurationLoader {
     }
 
     /**
-     * Reads files, each of which may be missing. One that cannot be read or parsed is skipped with a warning.
+     * Loads the named files, all of which are optional. A file that cannot be read or parsed is skipped with a warning.
      *
-     * @param names without {@code .toml}, such as {@code security}
+     * @param names file names without {@code .toml}, such as {@code security}
      */
     public Configuration load(List<String> names) {
         Map<String, Setting> byKey = new TreeMap<>();
@@ -59,10 +63,10 @@ public final class ConfigurationLoader {
     }
 
     /**
-     * Reads files for a server, and fails where {@link #load} warns: the server must not lose its protection because a
-     * file is broken or is being replaced at this moment.
+     * Like {@link #load}, but fails instead of warning: a server must not lose its security settings because a file is
+     * broken or is in the middle of being replaced.
      *
-     * @param before the configuration in use; at the start of the process, one without files
+     * @param before the current configuration; at startup, one without files
      * @throws ConfigurationException if a file cannot be read or parsed, or has disappeared since {@code before}
      */
     public Configuration loadIntact(List<String> names, Configuration before) throws ConfigurationException {

@@ -5,12 +5,13 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Durations as flags and configuration files write them: numbers with units in a row, such as {@code 1h30m},
- * {@code 1.5s} or {@code -300ms}; units are ns us µs ms s m h; a bare {@code 0} is allowed.
+ * Parses and formats durations as used in flags and configuration files: a sequence of numbers with units, such as
+ * {@code 1h30m}, {@code 1.5s} or {@code -300ms}. Valid units are ns, us, µs, ms, s, m and h; a bare {@code 0} is also
+ * allowed.
  *
  * <p>Source: docs/protocol/command-line.md, Flag syntax.
  */
-// Avoids BigDecimal, as loading that class would slow down every start by some milliseconds.
+// Avoids BigDecimal, because loading that class would add several milliseconds to every startup.
 public final class DurationText {
     private static final Map<String, Long> NANOS_OF_UNIT = Map.of(
             "ns", 1L,
@@ -29,8 +30,10 @@ public final class DurationText {
     private DurationText() {}
 
     /**
-     * @throws IllegalArgumentException if the text is no duration or does not fit 64 bits of nanoseconds; the message
-     *     gives the expected form
+     * Parses a duration.
+     *
+     * @throws IllegalArgumentException if the text is not a duration or overflows 64 bits of nanoseconds; the message
+     *     shows the expected form
      */
     public static Duration parse(String text) {
         boolean signed = text.startsWith("-") || text.startsWith("+");
@@ -55,7 +58,10 @@ public final class DurationText {
         }
     }
 
-    /** The form of help texts: {@code 300ms}, {@code 10s}, {@code 1m0s}, {@code 24h0m0s}, {@code 0s}. */
+    /**
+     * Formats a duration as shown in help output: {@code 300ms}, {@code 10s}, {@code 1m0s}, {@code 24h0m0s},
+     * {@code 0s}.
+     */
     public static String of(Duration duration) {
         long nanos = duration.toNanos();
         if (nanos == 0) return "0s";
@@ -90,7 +96,11 @@ public final class DurationText {
         return point < 0 ? nanos : nanos.divide(BigInteger.TEN.pow(digits.length() - point));
     }
 
-    /** @param unit a power of ten */
+    /**
+     * Formats nanoseconds as a decimal number of units.
+     *
+     * @param unit nanoseconds per unit; a power of ten
+     */
     private static String decimal(long nanos, long unit) {
         long rest = nanos % unit;
         if (rest == 0) return Long.toString(nanos / unit);

@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * One key that configuration files may hold. Declared by the package that reads the key, with {@link #read}.
+ * A key that is allowed in configuration files. The package that reads the key declares it with {@link #read}.
  *
- * @param pattern dotted, in the spelling of the documentation; a segment {@code *} stands for any one segment
- * @param status what happens if the key is set
+ * @param pattern the dotted key, spelled as in the documentation; a {@code *} segment matches any single segment
+ * @param status the effect of setting the key
  * @param components the servers and tools that use it, such as {@code master}; empty for all
  */
 public record KnownKey(String pattern, Status status, Set<String> components) {
@@ -18,9 +18,9 @@ public record KnownKey(String pattern, Status status, Set<String> components) {
     public enum Status {
         /** The value is used. */
         READ,
-        /** The value has no effect, because the feature is not built yet. That is safe. */
+        /** The value is safely ignored, because the feature is not supported yet. */
         IGNORED,
-        /** The servers that use it refuse to start: the feature is a protection that is not built yet. */
+        /** The key enables a security feature that is not supported yet, so affected servers fail to start. */
         REFUSED
     }
 
@@ -46,17 +46,17 @@ public record KnownKey(String pattern, Status status, Set<String> components) {
         return components.isEmpty() || components.stream().anyMatch(running::contains);
     }
 
-    /** Keys of one section whose values are used. */
+    /** Declares supported keys in a section. */
     public static List<KnownKey> read(String section, String... keys) {
         return keys(Status.READ, Set.of(), section, keys);
     }
 
-    /** Keys of one section whose feature is not built yet; a server logs that and starts. */
+    /** Declares keys in a section for unsupported features; a server logs them and starts anyway. */
     public static List<KnownKey> ignored(Set<String> components, String section, String... keys) {
         return keys(Status.IGNORED, components, section, keys);
     }
 
-    /** Keys of one section that protect something and whose feature is not built yet; a server refuses to start with them. */
+    /** Declares keys in a section for unsupported security features; a server fails to start if they are set. */
     public static List<KnownKey> refused(Set<String> components, String section, String... keys) {
         return keys(Status.REFUSED, components, section, keys);
     }

@@ -6,18 +6,22 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * All keys that configuration files may hold, for all processes, including keys of features that are not built yet. Any
- * other key is reported as a mistake. Immutable.
+ * All keys allowed in configuration files, across all processes, including keys for features that are not supported
+ * yet. Any other key is reported as a mistake. Immutable.
  */
 public final class KnownKeys {
     private final List<KnownKey> keys;
 
-    /** @param declared the lists of keys that the packages declare */
+    /**
+     * Creates the key registry.
+     *
+     * @param declared the key lists declared by each package
+     */
     public KnownKeys(Collection<List<KnownKey>> declared) {
         this.keys = declared.stream().flatMap(List::stream).collect(Collectors.toUnmodifiableList());
     }
 
-    /** The entry of a key; an exact match wins over a pattern with a star. */
+    /** Looks up a key. An exact match takes precedence over a wildcard pattern. */
     public Optional<KnownKey> find(String key) {
         KnownKey byPattern = null;
         for (KnownKey known : keys) {
@@ -32,7 +36,7 @@ public final class KnownKeys {
         return keys;
     }
 
-    /** The known key closest to a mistyped one; patterns with a star are left out. */
+    /** Returns the known key closest to a mistyped one, excluding wildcard patterns. */
     Optional<String> nearest(String key) {
         return SpellingSuggestion.of(
                 key, keys.stream().filter(known -> !known.isPattern()).map(KnownKey::pattern).collect(Collectors.toList()));

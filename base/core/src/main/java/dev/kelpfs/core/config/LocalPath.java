@@ -2,13 +2,13 @@ package dev.kelpfs.core.config;
 
 import java.nio.file.Path;
 
-/** Paths of this machine as people write them in flags and settings. */
+/** Parses local paths given in flags and settings. */
 public final class LocalPath {
     private LocalPath() {}
 
     /**
-     * The path, with the home of this user in place of a leading {@code ~}. Shells put it there only at the beginning of an argument, not
-     * behind the {@code =} of a flag, and nobody does in settings.
+     * Returns the path with a leading {@code ~} expanded to the user's home directory. Shells only expand it at the
+     * start of an argument, not after a flag's {@code =}, and never in configuration files.
      */
     public static Path of(String text) {
         boolean isInHome = text.equals("~") || text.startsWith("~/");

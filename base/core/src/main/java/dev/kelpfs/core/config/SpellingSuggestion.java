@@ -9,9 +9,10 @@ public final class SpellingSuggestion {
     private SpellingSuggestion() {}
 
     /**
-     * The known name with the fewest edits (insert, remove, replace, swap of neighbours) from the given one, ignoring
-     * case; empty if even that one differs in more than a third of its letters. A known name that ends in a dot and the
-     * given one counts as one edit away, because people omit prefixes.
+     * Returns the known name with the smallest case-insensitive edit distance (insertion, deletion, substitution,
+     * adjacent transposition) to the given one, or empty if even that name differs in more than a third of its letters.
+     * A known name that ends with a dot followed by the given name counts as one edit away, because users often omit
+     * prefixes.
      */
     public static Optional<String> of(String given, Collection<String> known) {
         String lowerCased = given.toLowerCase(Locale.ROOT);
@@ -34,7 +35,7 @@ public final class SpellingSuggestion {
         return edits(given, name);
     }
 
-    /** Optimal string alignment distance. */
+    /** Returns the optimal string alignment distance. */
     private static int edits(String a, String b) {
         int[] beforeLast = new int[b.length() + 1];
         int[] last = new int[b.length() + 1];

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A setting whose feature is not built yet.
+ * A setting for a feature that is not supported yet.
  *
- * @param key in the spelling of the documentation
- * @param origin the file and line, or the variable
- * @param protects true if the feature is a protection, so that a process must not start without it
+ * @param key the key, spelled as in the documentation
+ * @param origin the file and line, or the environment variable
+ * @param protects true for a security feature, in which case the process must not start without it
  */
 public record UnsupportedSetting(String key, String origin, boolean protects) {
     /**
-     * The unsupported settings of the given components ({@code master}, {@code volume}, {@code filer} ...), in the
-     * order of their declaration. An empty value or {@code false} does not count as set.
+     * Returns the unsupported settings that are set for the given components ({@code master}, {@code volume},
+     * {@code filer}, ...), in declaration order. An empty value or {@code false} counts as unset.
      */
     public static List<UnsupportedSetting> in(Configuration configuration, KnownKeys keys, Set<String> components) {
         List<UnsupportedSetting> found = new ArrayList<>();

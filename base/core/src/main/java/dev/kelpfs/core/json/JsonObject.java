@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Writes one JSON object on one line, its members in the order in which they are put; {@link #toString} gives the text so far.
- * For one thread.
+ * Builds a single-line JSON object with members in insertion order; {@link #toString} returns the text built so far.
+ * Not thread-safe.
  */
 public final class JsonObject {
     private static final int DEFAULT_CHARS = 160;
 
     private final StringBuilder out = new StringBuilder(DEFAULT_CHARS).append('{');
 
-    /** The text of the object that {@code members} fills. */
+    /** Returns the JSON text of an object populated by {@code members}. */
     public static String of(Consumer<JsonObject> members) {
         JsonObject json = new JsonObject();
         members.accept(json);
@@ -29,7 +29,11 @@ public final class JsonObject {
         return this;
     }
 
-    /** @throws IllegalArgumentException for infinity and NaN, which JSON does not support */
+    /**
+     * Puts a floating-point number.
+     *
+     * @throws IllegalArgumentException for infinity and NaN, which JSON does not support
+     */
     public JsonObject put(String name, double number) {
         if (!Double.isFinite(number)) throw new IllegalArgumentException(name + " is " + number);
         name(name).append(number);
@@ -46,17 +50,17 @@ public final class JsonObject {
         return raw(name, JsonText.array(texts.stream().map(JsonText::quote).toList()));
     }
 
-    /** Leaves the member out if the text is empty. */
+    /** Puts a string unless it is empty. */
     public JsonObject putIfAny(String name, String text) {
         return text.isEmpty() ? this : put(name, text);
     }
 
-    /** Leaves the member out if the number is 0. */
+    /** Puts a number unless it is 0. */
     public JsonObject putIfAny(String name, long number) {
         return number == 0 ? this : put(name, number);
     }
 
-    /** Puts a value that is JSON already. */
+    /** Puts a value that is already encoded as JSON. */
     public JsonObject raw(String name, String json) {
         name(name).append(json);
         return this;

@@ -1,8 +1,8 @@
 package dev.kelpfs.core.json;
 
 /**
- * Parts of JSON text. Strings are escaped as Go's {@code encoding/json} does, so that answers equal SeaweedFS's byte by
- * byte: also {@code <}, {@code >} and {@code &} are escaped.
+ * JSON encoding primitives. Strings are escaped as in Go's {@code encoding/json}, including {@code <}, {@code >} and
+ * {@code &}, so that responses match SeaweedFS byte for byte.
  */
 public final class JsonText {
     private static final char[] HEX = "0123456789abcdef".toCharArray();
@@ -10,25 +10,25 @@ public final class JsonText {
 
     private JsonText() {}
 
-    /** The text as a JSON string, with its quotes. */
+    /** Returns the text as a quoted JSON string. */
     public static String quote(String text) {
         return appendQuoted(new StringBuilder(text.length() + 2), text).toString();
     }
 
-    /** An array of values that are JSON already. */
+    /** Joins already encoded values into a JSON array. */
     public static String array(Iterable<String> values) {
         return "[" + String.join(",", values) + "]";
     }
 
-    /** The same, but {@code null} for no values, as Go writes a nil slice. */
+    /** Like {@link #array}, but returns {@code null} if there are no values, as Go does for a nil slice. */
     public static String arrayOrNull(Iterable<String> values) {
         return values.iterator().hasNext() ? array(values) : "null";
     }
 
     /**
-     * Indents JSON for people: line breaks, two spaces for each level. Empty objects and arrays stay on one line.
+     * Pretty-prints JSON with two-space indentation. Empty objects and arrays stay on one line.
      *
-     * @param compact well-formed JSON without spaces outside of strings
+     * @param compact well-formed JSON with no whitespace outside strings
      */
     public static String indented(String compact) {
         StringBuilder out = new StringBuilder(compact.length() * 2);
@@ -65,7 +65,7 @@ public final class JsonText {
         return out.append('\n').append(INDENT.repeat(depth));
     }
 
-    /** Appends the text as a JSON string; runs without special characters are copied at once. */
+    /** Appends the text as a JSON string, copying runs of unescaped characters in bulk. */
     static StringBuilder appendQuoted(StringBuilder out, String text) {
         out.append('"');
         int copied = 0;

@@ -1,6 +1,6 @@
 /**
- * Writing JSON: {@link dev.kelpfs.core.json.JsonObject} builds one object, {@link dev.kelpfs.core.json.JsonText} quotes
- * strings, joins arrays and indents. JSON is read with Jackson.
+ * JSON output. {@link dev.kelpfs.core.json.JsonObject} builds an object; {@link dev.kelpfs.core.json.JsonText} quotes
+ * strings, joins arrays and pretty-prints. JSON is parsed with Jackson.
  */
 @NullMarked
 package dev.kelpfs.core.json;

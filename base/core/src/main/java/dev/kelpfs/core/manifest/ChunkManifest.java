@@ -11,25 +11,25 @@ import java.util.Optional;
 /**
  * The content of a chunk manifest: {@code {"name","mime","size","chunks":[{"fid","offset","size"}]}}.
  *
- * @param name name of the file; empty for none
- * @param mime media type of the file; empty for none
- * @param sizeBytes length of the file, as its uploader recorded it
- * @param chunks sorted by offset
+ * @param name the file name, or empty if none
+ * @param mime the file's media type, or empty if none
+ * @param sizeBytes the file length, as recorded by the uploader
+ * @param chunks the chunks, sorted by offset
  */
 public record ChunkManifest(String name, String mime, long sizeBytes, List<Chunk> chunks) {
     /**
      * One chunk of the file.
      *
-     * @param fileId id of the chunk as text; not checked in a manifest that was read
-     * @param offset position of its first byte in the file
-     * @param bytes its length
+     * @param fileId the chunk's file id as text; not validated when a manifest is parsed
+     * @param offset the chunk's offset in the file
+     * @param bytes the chunk's length
      */
     public record Chunk(String fileId, long offset, long bytes) {
         public static Chunk of(FileId id, long offset, long bytes) {
             return new Chunk(id.toString(), offset, bytes);
         }
 
-        /** The id of the chunk; empty if the text is no file id. */
+        /** Returns the chunk's file id, or empty if it is malformed. */
         public Optional<FileId> id() {
             try {
                 return Optional.of(FileId.parse(fileId));
@@ -43,15 +43,15 @@ public record ChunkManifest(String name, String mime, long sizeBytes, List<Chunk
         chunks = chunks.stream().sorted(Comparator.comparingLong(Chunk::offset)).toList();
     }
 
-    /** The manifest of a new file, whose length is the sum of its chunks. */
+    /** Creates the manifest for a new file, whose length is the sum of its chunk lengths. */
     public static ChunkManifest of(String name, String mime, List<Chunk> chunks) {
         return new ChunkManifest(name, mime, chunks.stream().mapToLong(Chunk::bytes).sum(), chunks);
     }
 
     /**
-     * Length of the file: the sum of its chunks.
+     * Returns the file length, computed as the sum of the chunk lengths.
      *
-     * @throws ArithmeticException if it does not fit a long; never for a manifest of {@link ManifestReader}
+     * @throws ArithmeticException on overflow; never for a manifest returned by {@link ManifestReader}
      */
     public long bytes() {
         long bytes = 0;
@@ -59,7 +59,7 @@ public record ChunkManifest(String name, String mime, long sizeBytes, List<Chunk
         return bytes;
     }
 
-    /** The manifest as JSON in UTF-8, ready to be stored. */
+    /** Serializes the manifest as UTF-8 JSON for storage. */
     public byte[] json() {
         List<String> items = chunks.stream()
                 .map(chunk -> new JsonObject()

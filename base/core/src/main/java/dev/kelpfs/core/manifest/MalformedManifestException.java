@@ -2,7 +2,7 @@ package dev.kelpfs.core.manifest;
 
 import java.io.IOException;
 
-/** Data that is no chunk manifest. */
+/** Thrown when data is not a valid chunk manifest. */
 public final class MalformedManifestException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -16,18 +16,18 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.json.JsonFactory;
 
-/** Reads chunk manifests as a stream. Member names ignore case, and unknown members are skipped. */
+/** Streaming parser for chunk manifests. Member names are case-insensitive, and unknown members are skipped. */
 public final class ManifestReader {
-    /** Longest manifest that is read. */
+    /** Maximum manifest size. */
     public static final int MAX_BYTES = 16 << 20;
 
-    /** Most chunks of one manifest; a larger file needs manifests of manifests. */
+    /** Maximum number of chunks per manifest; larger files need nested manifests. */
     public static final int MAX_CHUNKS = 200_000;
 
-    /** Memory that one chunk takes, without the text of its id. */
+    /** Memory footprint of one chunk, excluding its id string. */
     private static final int CHUNK_BYTES = 96;
 
-    /** Longer strings are refused: they cannot be names or ids, and the parser would keep them in memory. */
+    /** Maximum string length. Longer strings cannot be names or ids, and the parser would buffer them in memory. */
     private static final int MAX_TEXT = 64 << 10;
 
     private static final JsonFactory JSON = JsonFactory.builder()
@@ -38,9 +38,9 @@ public final class ManifestReader {
     /**
      * Reads a manifest.
      *
-     * @param memory called with the bytes of memory that each chunk takes, before it is kept; may throw to stop
-     * @throws MalformedManifestException if it is no manifest
-     * @throws ManifestTooLargeException if it has more than {@link #MAX_BYTES} or {@link #MAX_CHUNKS}
+     * @param memory called with each chunk's memory footprint before the chunk is retained; may throw to abort
+     * @throws MalformedManifestException if the data is not a manifest
+     * @throws ManifestTooLargeException if it exceeds {@link #MAX_BYTES} or {@link #MAX_CHUNKS}
      */
     public static ChunkManifest read(InputStream json, LongConsumer memory) throws IOException {
         try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), new BoundedStream(json))) {
@@ -52,7 +52,7 @@ public final class ManifestReader {
         }
     }
 
-    /** Stops a file that is too long for a manifest before all of it is read. */
+    /** Rejects an oversized manifest without reading all of it. */
     private static final class BoundedStream extends FilterInputStream {
         private int bytes;
 

@@ -2,7 +2,7 @@ package dev.kelpfs.core.manifest;
 
 import java.io.IOException;
 
-/** A chunk manifest that is longer than what is read. */
+/** Thrown when a chunk manifest exceeds the reader's limits. */
 public final class ManifestTooLargeException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,7 @@
 /**
- * The chunk manifest: the small JSON file that stands for a large file and names the chunks that it consists of. {@link
- * dev.kelpfs.core.manifest.ChunkManifest} writes it, {@link dev.kelpfs.core.manifest.ManifestReader} reads it with bounded memory.
+ * Chunk manifests: small JSON files that represent a large file by listing its chunks.
+ * {@link dev.kelpfs.core.manifest.ChunkManifest} writes them, and {@link dev.kelpfs.core.manifest.ManifestReader} reads
+ * them with bounded memory.
  *
  * <p>Source: docs/protocol/volume-server.md, Chunk manifests.
  */

@@ -9,13 +9,13 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
 /**
- * The common names that client certificates may have; if there are none, all are allowed.
+ * The common names allowed in client certificates. If none is configured, all are allowed.
  *
- * <p>Source: docs/protocol/configuration.md, TLS between servers. Blanks around the items are part of them there; here they are
- * not, as no common name begins or ends with one.
+ * <p>Source: docs/protocol/configuration.md, TLS between servers. Unlike SeaweedFS, Kelp trims whitespace around items,
+ * since no common name starts or ends with it.
  *
  * @param allowed exact names
- * @param suffix allows all names that end in it, such as {@code .example.com}; empty for none
+ * @param suffix allows every name with this suffix, such as {@code .example.com}; empty for none
  */
 record AllowedCommonNames(List<String> allowed, String suffix) {
     static final AllowedCommonNames ALL = new AllowedCommonNames(List.of(), "");

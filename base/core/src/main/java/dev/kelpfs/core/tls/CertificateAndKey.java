@@ -6,7 +6,7 @@ import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/** A certificate, the chain up to its authority, and its private key. */
+/** A certificate, its chain up to the CA, and its private key. */
 record CertificateAndKey(List<X509Certificate> chain, PrivateKey key) {
     private static final byte[] SAMPLE = {1, 2, 3};
 
@@ -14,12 +14,12 @@ record CertificateAndKey(List<X509Certificate> chain, PrivateKey key) {
         chain = List.copyOf(chain);
     }
 
-    /** The key type in the terms of TLS. */
+    /** Returns the key type as TLS names it. */
     String keyType() {
         return chain.get(0).getPublicKey().getAlgorithm();
     }
 
-    /** Whether the private key belongs to the certificate. */
+    /** Returns whether the private key matches the certificate. */
     boolean matches() throws GeneralSecurityException {
         String algorithm = switch (keyType()) {
             case "RSA" -> "SHA256withRSA";

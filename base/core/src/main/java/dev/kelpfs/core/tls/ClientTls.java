@@ -8,33 +8,34 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How a client reaches a protected cluster: its TLS settings, and the key by which servers know its gRPC calls.
+ * Client credentials for a secured cluster: TLS settings, and the key that authenticates gRPC calls.
  *
- * @param http for HTTP to volume servers
- * @param grpc for gRPC to all servers; empty for plain text
- * @param key signs the gRPC calls; without a text, they have no token
+ * @param http settings for HTTP to volume servers
+ * @param grpc TLS for gRPC to all servers; empty for plaintext
+ * @param key signs gRPC calls; if it is empty, calls carry no token
  */
 public record ClientTls(PeerHttpSettings http, Optional<Tls> grpc, ClusterKey key) {
-    /** Everything in plain text, and no key. */
+    /** Plaintext everywhere, with no key. */
     public static final ClientTls NONE = new ClientTls(PeerHttpSettings.PLAIN, Optional.empty(), new ClusterKey(""));
 
     /**
-     * The same with a key, for clusters whose {@code security.toml} has keys of tokens.
+     * Returns a copy with a signing key, for clusters whose {@code security.toml} sets JWT keys.
      *
-     * @param text the first that is set of {@code jwt.signing.key}, {@code jwt.filer_signing.key}, {@code jwt.signing.read.key} and
-     *     {@code jwt.filer_signing.read.key}
+     * @param text the first of {@code jwt.signing.key}, {@code jwt.filer_signing.key}, {@code jwt.signing.read.key} and
+     *     {@code jwt.filer_signing.read.key} that is set
      */
     public ClientTls withKey(String text) {
         return new ClientTls(http, grpc, new ClusterKey(text));
     }
 
     /**
-     * HTTPS and gRPC with one certificate, for programs without configuration files. The texts are in PEM form.
+     * Creates settings that use one certificate for both HTTPS and gRPC, for applications without configuration files.
+     * All arguments are PEM text.
      *
-     * @param authority certificate of the authority that the servers' certificates come from
-     * @param certificate of this program, from the same authority
-     * @param key of that certificate, without a password
-     * @throws ConfigurationException if they cannot be used or do not belong together
+     * @param authority the certificate of the CA that issued the server certificates
+     * @param certificate the client certificate, issued by the same CA
+     * @param key the certificate's unencrypted private key
+     * @throws ConfigurationException if they are unusable or do not match
      */
     public static ClientTls of(String authority, String certificate, String key) throws ConfigurationException {
         Map<Path, String> texts = Map.of(Path.of("authority"), authority, Path.of("certificate"), certificate, Path.of("key"), key);

@@ -10,13 +10,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that a setting names.
+ * A file referenced by a setting.
  *
- * @param setting the key
- * @param origin the file and line, or the variable, that made the setting
+ * @param setting the configuration key
+ * @param origin the file and line, or the environment variable, that set the key
  */
 record ConfiguredFile(String setting, String origin, Path path) {
-    /** Empty if the setting is not made. */
+    /** Returns the file that a setting refers to, or empty if the setting is unset. */
     static Optional<ConfiguredFile> of(Configuration configuration, String setting) {
         String path = configuration.text(setting, "").strip();
         if (path.isEmpty()) return Optional.empty();

@@ -6,16 +6,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP client of the JDK that is made at its first use, because each has a thread of its own, and the first one of a process takes a
- * tenth of a second. Safe for all threads.
+ * A JDK HTTP client that is created on first use, because each client starts a thread and the first one in a process
+ * takes 100 ms to create. Thread-safe.
  */
 public final class LazyHttpClient {
     private final HttpClient.Builder settings;
-    /** Guarded by this. */
     @GuardedBy("this")
     private @Nullable HttpClient client;
 
-    /** @param settings complete, and not changed any more */
+    /**
+     * Creates the lazy client.
+     *
+     * @param settings a fully configured builder, which must not be modified afterwards
+     */
     public LazyHttpClient(HttpClient.Builder settings) {
         this.settings = settings;
     }
@@ -29,7 +32,7 @@ public final class LazyHttpClient {
         return known;
     }
 
-    /** For who ends it: empty if nobody has used it. */
+    /** Returns the client if it has been created, so that it can be shut down. */
     public synchronized Optional<HttpClient> used() {
         return Optional.ofNullable(client);
     }

@@ -13,8 +13,8 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
 /**
- * An empty TLS context for HTTP clients that never use TLS but require a context. A real one loads all security
- * providers and, by default, all trusted certificates of the machine, which slows the start of a process.
+ * A stub TLS context for HTTP clients that require a context but never use TLS. A real one loads all security providers
+ * and, by default, the system trust store, which slows down startup.
  */
 final class NoTls extends SSLContextSpi {
     private NoTls() {}

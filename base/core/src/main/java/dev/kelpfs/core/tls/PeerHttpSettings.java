@@ -5,11 +5,11 @@ import java.util.Optional;
 import javax.net.ssl.SSLParameters;
 
 /**
- * Settings for HTTP requests to other servers of the cluster, and the scheme of the URLs that clients get: all in plain
- * text, or all over TLS. Immutable.
+ * Settings for HTTP requests to other servers in the cluster, and the scheme of URLs returned to clients: either all
+ * plaintext or all TLS. Immutable.
  */
 public final class PeerHttpSettings {
-    /** Plain text. */
+    /** Plaintext HTTP. */
     public static final PeerHttpSettings PLAIN = new PeerHttpSettings(Optional.empty());
 
     private final Optional<Tls> tls;
@@ -22,17 +22,17 @@ public final class PeerHttpSettings {
         return new PeerHttpSettings(Optional.of(tls));
     }
 
-    /** Empty for plain text. */
+    /** Returns the TLS settings, or empty for plaintext. */
     public Optional<Tls> tls() {
         return tls;
     }
 
-    /** {@code http://} or {@code https://}. */
+    /** Returns {@code http://} or {@code https://}. */
     public String scheme() {
         return tls.isPresent() ? "https://" : "http://";
     }
 
-    /** A builder for the HTTP client of the JDK with these settings and HTTP/1.1. */
+    /** Returns a JDK HTTP client builder configured with these settings and HTTP/1.1. */
     public HttpClient.Builder client() {
         HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
         if (tls.isEmpty()) return client.sslContext(NoTls.context());

@@ -16,9 +16,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Certificates and private keys in the text form that OpenSSL writes. A key may be in PKCS #8 or in the form of its
- * algorithm ({@code RSA PRIVATE KEY}, {@code EC PRIVATE KEY}); encrypted keys are refused, because nobody can type a
- * password when a server starts.
+ * Parses PEM certificates and private keys as written by OpenSSL. Keys may be in PKCS #8 or the algorithm-specific
+ * format ({@code RSA PRIVATE KEY}, {@code EC PRIVATE KEY}). Encrypted keys are rejected, because a server cannot prompt
+ * for a password at startup.
  */
 final class Pem {
     private static final Pattern BLOCK =
@@ -32,7 +32,11 @@ final class Pem {
 
     private Pem() {}
 
-    /** All certificates of a text, in its order. @throws GeneralSecurityException if there is none, or one cannot be read */
+    /**
+     * Returns all certificates in the text, in order.
+     *
+     * @throws GeneralSecurityException if there are none, or one cannot be parsed
+     */
     static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         List<X509Certificate> found = new ArrayList<>();
@@ -46,10 +50,10 @@ final class Pem {
     }
 
     /**
-     * The private key of a text.
+     * Returns the private key in the text.
      *
-     * @param publicKey the matching public key, which gives the algorithm and its parameters
-     * @throws GeneralSecurityException if there is no readable key, or its algorithm differs
+     * @param publicKey the matching public key, which supplies the algorithm and its parameters
+     * @throws GeneralSecurityException if there is no readable key, or its algorithm does not match
      */
     static PrivateKey privateKey(String text, PublicKey publicKey) throws GeneralSecurityException {
         Matcher blocks = BLOCK.matcher(text);
@@ -74,7 +78,10 @@ final class Pem {
         }
     }
 
-    /** Converts a key to PKCS #8: a version, the algorithm (copied from the start of the encoded public key), and the key. */
+    /**
+     * Converts a key to PKCS #8: a version, the algorithm (copied from the start of the encoded public key), and the
+     * key.
+     */
     private static byte[] general(byte[] key, PublicKey publicKey) {
         byte[] encoded = publicKey.getEncoded();
         int start = contentAt(encoded, 0);
@@ -101,7 +108,7 @@ final class Pem {
         return out.toByteArray();
     }
 
-    /** Index of the content of the DER element at {@code at}. */
+    /** Returns the index of the content of the DER element at {@code at}. */
     private static int contentAt(byte[] der, int at) {
         int first = der[at + 1] & 0xff;
         return at + 2 + (first < LONG_FORM ? 0 : first - LONG_FORM);

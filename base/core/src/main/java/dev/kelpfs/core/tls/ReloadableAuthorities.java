@@ -14,16 +14,13 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/**
- * Trusts certificates of the current authorities, and checks host or client names. The authorities can be replaced.
- * Safe for all threads.
- */
+/** A trust manager with a replaceable set of CAs that also verifies host names or client common names. Thread-safe. */
 final class ReloadableAuthorities extends X509ExtendedTrustManager {
-    /** Whether the host name of a server is checked. */
+    /** Host name verification mode for server certificates. */
     enum Hosts {
         /** The certificate must match the host name of the connection. */
         CHECKED,
-        /** Any certificate of the authorities is accepted. */
+        /** Any certificate issued by a trusted CA is accepted. */
         NOT_CHECKED
     }
 
@@ -37,12 +34,16 @@ final class ReloadableAuthorities extends X509ExtendedTrustManager {
         this.clients = clients;
     }
 
-    /** Replaces the authorities for all later handshakes. */
+    /** Replaces the trusted CAs for subsequent handshakes. */
     void replaceBy(X509ExtendedTrustManager changed) {
         authorities = changed;
     }
 
-    /** @param certificates of the authorities; empty for the default ones of Java */
+    /**
+     * Creates a trust manager.
+     *
+     * @param certificates the CA certificates, or empty for the JVM's default trust store
+     */
     static X509ExtendedTrustManager authorities(List<X509Certificate> certificates) throws GeneralSecurityException {
         KeyStore store = null;
         if (!certificates.isEmpty()) {
@@ -66,7 +67,7 @@ final class ReloadableAuthorities extends X509ExtendedTrustManager {
         authorities.checkClientTrusted(chain, keyType);
         if (clients.admits(chain[0])) return;
         String name = AllowedCommonNames.commonName(chain[0]).orElse("none");
-        // The logger is created only here, because client programs may have no logging at all.
+        // The logger is created lazily, because client applications may have no logging configured.
         LoggerFactory.getLogger(ReloadableAuthorities.class).warn(
                 "client rejected: common name {} is not allowed by allowed_commonNames or" + " allowed_wildcard_domain", name);
         throw new CertificateException("common name " + name + " is not allowed");

@@ -10,11 +10,15 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Presents one certificate, which can be replaced at any time. A handshake asks for an alias first and for the
- * certificate and key later, so the previous certificate is kept too. Safe for all threads.
+ * A key manager that presents a single certificate, replaceable at any time. A handshake first chooses an alias and
+ * only later fetches the certificate and key, so the previous certificate is retained as well. Thread-safe.
  */
 final class ReloadableCertificate extends X509ExtendedKeyManager {
-    /** @param number distinguishes the certificates; part of the alias that a handshake gets */
+    /**
+     * The current and previous certificates.
+     *
+     * @param number generation counter, used in the alias returned to handshakes
+     */
     private record Shown(long number, CertificateAndKey identity, @Nullable CertificateAndKey before) {}
 
     private volatile Shown shown;
@@ -23,7 +27,7 @@ final class ReloadableCertificate extends X509ExtendedKeyManager {
         shown = new Shown(0, identity, null);
     }
 
-    /** Replaces the certificate for all later handshakes. */
+    /** Replaces the certificate for subsequent handshakes. */
     synchronized void replaceBy(CertificateAndKey identity) {
         shown = new Shown(shown.number + 1, identity, shown.identity);
     }
@@ -37,7 +41,7 @@ final class ReloadableCertificate extends X509ExtendedKeyManager {
         return now.identity.keyType().equals(keyType) ? Long.toString(now.number) : null;
     }
 
-    /** Returns the alias even if our authority is not among those that the other side lists: it then reports the error itself. */
+    /** Returns the alias even if the peer does not list our CA, leaving it to the peer to report the error. */
     private @Nullable String name(String @Nullable [] keyTypes) {
         for (String type : keyTypes == null ? new String[0] : keyTypes) {
             String name = name(type);

@@ -13,21 +13,22 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * TLS settings of one end of connections: its certificate, the authorities it trusts, and the protocol versions. Safe
- * for all threads. {@link TlsSettings#refresh} reads certificate, key and authorities again, for new connections.
+ * The TLS settings of one endpoint: its certificate, trusted CAs and protocol versions. {@link TlsSettings#refresh}
+ * reloads the certificate, key and CAs for new connections. Thread-safe.
  */
 public final class Tls {
     /**
-     * How long a TLS session can be resumed without checking certificates again, in seconds. Short, so that a
-     * certificate that is no longer trusted stops working soon.
+     * How long a TLS session can be resumed without revalidating certificates, in seconds. Kept short so that a
+     * certificate stops working soon after it is no longer trusted.
      */
     public static final int SESSION_SECONDS = 300;
 
     /**
-     * The files that the settings of one end come from.
+     * The files from which an endpoint's settings are loaded.
      *
-     * @param certificate and {@code key}: both or none
-     * @param authorities empty for the default ones of Java, if the other end is checked at all
+     * @param certificate the certificate file; present if and only if {@code key} is
+     * @param authorities the CA file; if empty, the JVM's default trust store is used, provided the peer is verified at
+     *     all
      */
     record Origin(Optional<ConfiguredFile> certificate, Optional<ConfiguredFile> key, Optional<ConfiguredFile> authorities) {}
 
@@ -47,7 +48,7 @@ public final class Tls {
         this.trust = trust;
     }
 
-    /** Settings of a server; with authorities, it accepts only clients with a certificate of one of them. */
+    /** Creates server settings. If CAs are configured, clients must present a certificate issued by one of them. */
     static Tls server(Origin origin, TextFileReader files, TlsProtocols versions, AllowedCommonNames clients)
             throws ConfigurationException {
         Optional<X509ExtendedTrustManager> trust = origin.authorities.isEmpty() ? Optional.empty()
@@ -66,27 +67,27 @@ public final class Tls {
                 origin, files, versions, identity(origin, files).map(ReloadableCertificate::new), Optional.of(new TrustAllCertificates()));
     }
 
-    /** Presents the certificate; empty for a client without one. */
+    /** Returns the key manager, or empty for a client without a certificate. */
     public Optional<X509ExtendedKeyManager> identity() {
         return identity.map(known -> known);
     }
 
-    /** Checks the certificate of the other side; empty for a server that accepts all clients. */
+    /** Returns the trust manager that verifies the peer, or empty for a server that accepts all clients. */
     public Optional<X509ExtendedTrustManager> trust() {
         return trust;
     }
 
-    /** Protocol versions, by their names in Java. */
+    /** Returns the enabled protocol versions, by their JSSE names. */
     public List<String> protocols() {
         return versions.protocols();
     }
 
-    /** Cipher suites in the order of preference; empty for the default ones. */
+    /** Returns the cipher suites in order of preference, or an empty list for the defaults. */
     public List<String> cipherSuites() {
         return versions.cipherSuites();
     }
 
-    /** The context for parts of Java that need one; it does not include the protocol versions and cipher suites. */
+    /** Returns an SSL context for Java APIs that need one. It does not carry the protocol versions or cipher suites. */
     public SSLContext context() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -100,7 +101,11 @@ public final class Tls {
         }
     }
 
-    /** Reads the files again. @throws ConfigurationException if one cannot be used; nothing is changed then */
+    /**
+     * Reloads the files.
+     *
+     * @throws ConfigurationException if one is unusable, in which case nothing is changed
+     */
     void refresh() throws ConfigurationException {
         Optional<CertificateAndKey> fresh = identity(origin, files);
         if (trust.isPresent() && trust.get() instanceof ReloadableAuthorities reloadable) {

@@ -11,19 +11,19 @@ import java.util.Set;
 import javax.net.ssl.SSLContext;
 
 /**
- * Versions and cipher suites that both ends may agree on.
+ * The protocol versions and cipher suites that may be negotiated.
  *
- * <p>Source: docs/protocol/configuration.md, HTTPS. Versions before 1.2 are broken, and Java has given them up: as the lowest
- * one they mean 1.2, as the highest they are refused.
+ * <p>Source: docs/protocol/configuration.md, HTTPS. Versions before 1.2 are insecure and disabled in Java: as a minimum
+ * they are treated as 1.2, and as a maximum they are rejected.
  *
- * @param protocols by their names in Java, the oldest first
- * @param cipherSuites in the order of preference; empty for the default of Java
+ * @param protocols JSSE protocol names, oldest first
+ * @param cipherSuites in order of preference; empty for the JVM defaults
  */
 record TlsProtocols(List<String> protocols, List<String> cipherSuites) {
     private static final List<String> VERSIONS = List.of("TLS 1.0", "TLS 1.1", "TLS 1.2", "TLS 1.3");
     private static final int OLDEST = VERSIONS.indexOf("TLS 1.2");
     private static final int NEWEST = VERSIONS.size() - 1;
-    /** Prefixes of the cipher suites of TLS 1.3; older versions have none of these, and 1.3 has no others. */
+    /** Prefixes that identify the TLS 1.3 cipher suites, which are disjoint from those of older versions. */
     private static final List<String> OF_THE_NEWEST = List.of("TLS_AES_", "TLS_CHACHA20_");
 
     TlsProtocols {
@@ -63,7 +63,7 @@ record TlsProtocols(List<String> protocols, List<String> cipherSuites) {
             throw new ConfigurationException("tls.cipher_suites (set by " + configuration.origin("tls.cipher_suites") + ") contains " + suite + ", which this Java runtime does not support; expected names such as" + " TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256");
         }
         Set<String> suites = new LinkedHashSet<>(configured);
-        // As in SeaweedFS, the list applies to older versions only and does not remove the suites of TLS 1.3.
+        // As in SeaweedFS, the list only applies to older versions and does not disable the TLS 1.3 suites.
         if (newest && suites.stream().noneMatch(TlsProtocols::isTls13Suite))
             supportedSuites.stream().filter(TlsProtocols::isTls13Suite).forEach(suites::add);
         return List.copyOf(suites);

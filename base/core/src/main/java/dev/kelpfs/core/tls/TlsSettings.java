@@ -13,20 +13,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Creates the TLS settings of one process from its configuration. Incomplete settings are refused, so that a server
- * never starts in plain text by mistake. Keeps all settings that it has created, so that {@link #refresh} can update
- * them. Safe for all threads.
+ * Builds a process's TLS settings from its configuration. Incomplete settings are rejected, so that a server never
+ * falls back to plaintext by accident. Tracks every instance it creates so that {@link #refresh} can reload them.
+ * Thread-safe.
  *
- * <p>Source: docs/protocol/configuration.md, TLS between servers, HTTPS. SeaweedFS continues in plain text if a
+ * <p>Source: docs/protocol/configuration.md, TLS between servers, HTTPS. SeaweedFS falls back to plaintext if a
  * certificate is missing.
  */
 public final class TlsSettings {
-    /** Keys that all servers and tools use. */
+    /** Configuration keys shared by all servers and tools. */
     public static final List<KnownKey> KEYS = Stream.of(
                     KnownKey.read("grpc", "ca", "allowed_wildcard_domain"),
                     KnownKey.read("grpc.client", "cert", "key"),
                     KnownKey.read("https.client", "enabled", "cert", "key", "ca", "insecure_skip_verify"),
-                    // The console, which calls others with the certificate of tools.
+                    // The console, which uses the tools' client certificate for outgoing calls.
                     KnownKey.read("https.admin", "cert", "key", "ca"),
                     KnownKey.read("tls", "min_version", "max_version", "cipher_suites"))
             .flatMap(List::stream).collect(Collectors.toUnmodifiableList());
@@ -34,18 +34,25 @@ public final class TlsSettings {
     private final Configuration configuration;
     private final TextFileReader files;
     private final TlsProtocols versions;
-    /** Guarded by this. */
     @GuardedBy("this")
     private final List<Tls> created = new ArrayList<>();
 
-    /** @throws ConfigurationException if {@code tls.*} has an unsupported value */
+    /**
+     * Creates the settings from a configuration.
+     *
+     * @throws ConfigurationException if a {@code tls.*} key has an unsupported value
+     */
     public TlsSettings(Configuration configuration, TextFileReader files) throws ConfigurationException {
         this.configuration = configuration;
         this.files = files;
         this.versions = TlsProtocols.of(configuration);
     }
 
-    /** The keys of one kind of server. @param component {@code master}, {@code volume} … */
+    /**
+     * Returns the configuration keys for one server type.
+     *
+     * @param component {@code master}, {@code volume}, etc.
+     */
     public static List<KnownKey> keysOf(String component) {
         return Stream.of(
                         KnownKey.read("grpc." + component, "cert", "key", "client_cert", "client_key", "allowed_commonNames"),
@@ -54,23 +61,26 @@ public final class TlsSettings {
     }
 
     /**
-     * The settings of one server.
+     * Returns the settings for a server.
      *
      * @param component {@code master}, {@code volume}, {@code filer} or {@code s3}
-     * @throws ConfigurationException if a file is missing, cannot be used or does not match; the message names it and
-     *     its setting
+     * @throws ConfigurationException if a file is missing, unusable or mismatched; the message names the file and its
+     *     setting
      */
     public ServerTls server(String component) throws ConfigurationException {
         return new ServerTls(https(component), outgoingHttp(), grpc(component), outgoingGrpc(component));
     }
 
-    /** The settings of a server that only calls others: the certificate of tools for gRPC. Throws as {@link #server} does. */
+    /**
+     * Returns the settings for a server that only makes outgoing calls, using the tools' client certificate for gRPC.
+     * Throws like {@link #server}.
+     */
     public ServerTls withoutPorts() throws ConfigurationException {
         return new ServerTls(Optional.empty(), outgoingHttp(), Optional.empty(), outgoingGrpc("client"));
     }
 
     /**
-     * The settings of a server that has HTTP alone, and calls others as above.
+     * Returns the settings for a server that listens on HTTP only and makes outgoing calls as in {@link #withoutPorts}.
      *
      * @param component {@code admin}
      */
@@ -78,7 +88,10 @@ public final class TlsSettings {
         return new ServerTls(https(component), outgoingHttp(), Optional.empty(), outgoingGrpc("client"));
     }
 
-    /** The settings of a tool, from {@code grpc.client}, {@code https.client} and the keys of tokens; throws as {@link #server} does. */
+    /**
+     * Returns the settings for a tool, from {@code grpc.client}, {@code https.client} and the JWT keys. Throws like
+     * {@link #server}.
+     */
     public ClientTls client() throws ConfigurationException {
         String key = ClusterKey.textOf(
                 configuration.text("jwt.signing.key", ""), configuration.text("jwt.filer_signing.key", ""),
@@ -86,7 +99,7 @@ public final class TlsSettings {
         return new ClientTls(outgoingHttp(), outgoingGrpc("client"), new ClusterKey(key));
     }
 
-    /** Settings for HTTP requests to servers, from {@code https.client}. */
+    /** Returns the settings for HTTP requests to servers, from {@code https.client}. */
     public PeerHttpSettings outgoingHttp() throws ConfigurationException {
         if (!configuration.flag("https.client.enabled", false)) return PeerHttpSettings.PLAIN;
         Tls.Origin origin = new Tls.Origin(
@@ -99,9 +112,10 @@ public final class TlsSettings {
     }
 
     /**
-     * Settings for gRPC calls to servers, with the certificate of the component; plain text if it has none.
+     * Returns the settings for outgoing gRPC calls using the component's certificate, or empty (plaintext) if it has
+     * none.
      *
-     * @param component as above, or {@code client} for tools
+     * @param component a server type as in {@link #server}, or {@code client} for tools
      */
     public Optional<Tls> outgoingGrpc(String component) throws ConfigurationException {
         String section = "grpc." + component;
@@ -119,9 +133,9 @@ public final class TlsSettings {
     }
 
     /**
-     * Reads all certificates, keys and authorities again.
+     * Reloads all certificates, keys and CAs.
      *
-     * @return the errors, one line each; settings with a broken file keep their old values
+     * @return the errors, one line each; settings with a broken file keep their previous values
      */
     public synchronized List<String> refresh() {
         List<String> problems = new ArrayList<>();
@@ -135,7 +149,7 @@ public final class TlsSettings {
         return problems.stream().distinct().toList();
     }
 
-    /** Whether there is anything to refresh. */
+    /** Returns whether there is anything to refresh. */
     public synchronized boolean isUsed() {
         return !created.isEmpty();
     }
@@ -186,7 +200,10 @@ public final class TlsSettings {
         throw new ConfigurationException(origin.certificate().map(ConfiguredFile::toString).orElse("a certificate") + " also requires grpc.ca, the CA certificate that servers and clients use to authenticate each other");
     }
 
-    /** Whoever names an authority wants gRPC encrypted, so a process without a certificate of its own does not go on in plain text. */
+    /**
+     * Configuring a CA signals that gRPC should be encrypted, so a process without a certificate must not fall back to
+     * plaintext.
+     */
     private void requireNoAuthority(String section) throws ConfigurationException {
         if (file("grpc.ca").isEmpty()) return;
         throw new ConfigurationException("grpc.ca is set by " + configuration.origin("grpc.ca") + ", but " + section + ".cert and " + section + ".key are not, so this process would use plaintext gRPC; set them, or remove grpc.ca");

@@ -1,11 +1,11 @@
 /**
- * TLS settings from the configuration, for gRPC and HTTP: certificates, keys and trusted authorities. Start at
- * {@link TlsSettings}, which reads the settings and gives each connection its {@link Tls}; a server takes them all as
- * one {@link ServerTls}.
+ * TLS configuration for gRPC and HTTP: certificates, keys and trusted CAs. The entry point is {@link TlsSettings},
+ * which reads the configuration and creates a {@link Tls} for each endpoint; a server receives all of them as one
+ * {@link ServerTls}.
  *
- * <p>Nothing here opens a file or a socket: the caller passes in a reader for files, and the modules {@code rpc} and
- * {@code http} make the connections. When the files are read again, each {@link Tls} uses the new certificates for new
- * connections; open ones do not change.
+ * <p>This package opens no files or sockets: the caller supplies a file reader, and the {@code rpc} and {@code http}
+ * modules create the connections. After a reload, each {@link Tls} uses the new certificates for new connections;
+ * existing connections are unaffected.
  *
  * <p>Source: docs/protocol/configuration.md, TLS between servers, HTTPS.
  */

@@ -9,24 +9,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key by which the processes of a cluster know each other's gRPC calls: each call has a token (JWT) with the audience {@code grpc}. The
- * key can be replaced while it is in use; for some minutes calls with tokens of the old one are still answered, and sent, so that servers
- * can be reloaded one after another. Safe for all threads.
+ * The shared key that authenticates gRPC calls within a cluster: each call carries a JWT with the audience
+ * {@code grpc}. The key can be rotated while in use. For a few minutes afterwards, tokens for the old key are still
+ * accepted and sent, which allows a rolling reload of the servers. Thread-safe.
  *
- * <p>Source: docs/protocol/configuration.md, Tokens of gRPC calls.
+ * <p>Source: docs/protocol/configuration.md, gRPC tokens.
  */
 public final class ClusterKey {
     private static final String AUDIENCE = "grpc";
-    /** Far more than clocks differ. */
+    /** Token lifetime, far larger than any expected clock skew. */
     private static final Duration LIFE = Duration.ofMinutes(10);
     private static final Duration RENEWAL = Duration.ofMinutes(5);
     private static final Duration SIGNS_WITH_OLD = Duration.ofMinutes(5);
     private static final Duration TAKES_OLD = Duration.ofMinutes(10);
-    /** How long a valid token is not checked again. */
+    /** How long a successful token verification is cached. */
     private static final Duration KNOWN = Duration.ofMinutes(1);
     private static final int MAX_KNOWN = 1000;
 
-    /** @param text the key; empty for none. @param before the key that it has replaced; none if that is long ago */
+    /**
+     * The current and previous keys.
+     *
+     * @param text the key, or empty if none
+     * @param previous the key it replaced; unset if there was no recent rotation
+     */
     private record Keys(String text, TokenKey now, TokenKey before, Instant changed) {}
 
     private record Signed(Keys keys, String token, Instant renewal) {}
@@ -35,44 +40,51 @@ public final class ClusterKey {
     private final TokenKey none;
     private volatile Keys keys;
     private volatile @Nullable Signed last;
-    /** Tokens that were valid, and until when they need no other check. */
+    /** Cache of verified tokens, with the expiry time of each entry. */
     private final Map<String, Instant> known = new ConcurrentHashMap<>();
 
-    /** @param text empty for none */
+    /**
+     * Creates a cluster key.
+     *
+     * @param text the key, or empty if none
+     */
     public ClusterKey(String text, InstantSource clock) {
         this.clock = clock;
         this.none = new TokenKey("", 0, clock);
         this.keys = new Keys(text, new TokenKey(text, 0, clock), none, Instant.EPOCH);
     }
 
-    /** For programs and tools, which do not say what clock they have. */
+    /** Creates a cluster key that uses the system clock, for applications and tools. */
     public ClusterKey(String text) {
         this(text, InstantSource.system());
     }
 
-    /** The text that processes with the same {@code security.toml} agree on: the first key of tokens that is set, else the empty one. */
+    /**
+     * Returns the key that processes with the same {@code security.toml} agree on: the first JWT key that is set, or
+     * the empty string.
+     */
     public static String textOf(String volumeWrites, String filerWrites, String volumeReads, String filerReads) {
         return Stream.of(volumeWrites, filerWrites, volumeReads, filerReads).filter(key -> !key.isEmpty()).findFirst().orElse("");
     }
 
-    /** Signs and checks with another key, or with none. */
+    /** Rotates to a new key; the empty string removes the key. */
     public synchronized void replaceBy(String text) {
         if (text.equals(keys.text)) return;
         keys = new Keys(text, new TokenKey(text, 0, clock), keys.now, clock.instant());
         known.clear();
     }
 
-    /** Signs and checks with the current key of another one. */
+    /** Rotates to the current key of another instance. */
     public void replaceBy(ClusterKey other) {
         replaceBy(other.keys.text);
     }
 
-    /** False if calls need no token. */
+    /** Returns whether a key is set; if not, calls need no token. */
     public boolean isSet() {
         return keys.now.isSet();
     }
 
-    /** The token to send with a call now; empty if there is no key. */
+    /** Returns the token to send with a call, or the empty string if there is no key. */
     public String token() {
         Keys current = keys;
         if (!current.now.isSet() && !current.before.isSet()) return "";
@@ -86,7 +98,7 @@ public final class ClusterKey {
         return token;
     }
 
-    /** True if there is no key, or the token is signed for gRPC calls and is valid now. */
+    /** Returns true if there is no key, or if the token is signed for gRPC calls and is currently valid. */
     public boolean admits(String token) {
         Keys current = keys;
         if (!current.now.isSet()) return true;

@@ -11,21 +11,25 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** The claims of a token whose signature was checked. Immutable. */
+/** The claims of a token whose signature has been verified. Immutable. */
 public final class TokenClaims {
     private static final JsonFactory JSON = new JsonFactory();
 
-    /** A value is a {@code String}, a {@code Double}, a {@code List} of the texts in an array, or {@link #OTHER}. */
+    /** Each value is a {@code String}, a {@code Double}, a {@code List} of an array's strings, or {@link #OTHER}. */
     private final Map<String, Object> values;
 
-    /** Placeholder for booleans and objects, which no claim of Kelp uses. */
+    /** Placeholder for booleans and objects, which Kelp's claims never use. */
     private static final Object OTHER = new Object();
 
     private TokenClaims(Map<String, Object> values) {
         this.values = values;
     }
 
-    /** @throws IllegalArgumentException if the bytes are not one JSON object */
+    /**
+     * Parses the claims.
+     *
+     * @throws IllegalArgumentException if the bytes are not a single JSON object
+     */
     static TokenClaims parse(byte[] json) {
         try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) throw new IllegalArgumentException("token segment is not a JSON object");
@@ -58,24 +62,27 @@ public final class TokenClaims {
         return List.copyOf(texts);
     }
 
-    /** The value of a text claim; empty if there is none. */
+    /** Returns a string claim, or the empty string if it is absent. */
     public String text(String name) {
         return values.get(name) instanceof String ? (String) values.get(name) : "";
     }
 
-    /** The value of a number claim, or {@code otherwise} if there is none. */
+    /** Returns a numeric claim, or {@code otherwise} if it is absent. */
     public double number(String name, double otherwise) {
         return values.get(name) instanceof Double ? (Double) values.get(name) : otherwise;
     }
 
-    /** The texts of an array claim; empty if there is none. */
+    /** Returns the strings in an array claim, or an empty list if it is absent. */
     public List<String> texts(String name) {
         List<String> found = new ArrayList<>();
         if (values.get(name) instanceof List<?>) ((List<?>) values.get(name)).forEach(text -> found.add((String) text));
         return List.copyOf(found);
     }
 
-    /** Whether the token is valid at this time by {@code exp} and {@code nbf}; false if one of them is no number. */
+    /**
+     * Returns whether the token is valid at the given time according to {@code exp} and {@code nbf}; false if either is
+     * not a number.
+     */
     boolean areValidAt(Instant now) {
         Object expires = values.getOrDefault("exp", Double.POSITIVE_INFINITY);
         Object notBefore = values.getOrDefault("nbf", Double.NEGATIVE_INFINITY);

@@ -13,17 +13,17 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A key that signs and checks tokens (JWT). A server may run without one: then nothing is signed and every request is admitted. The
- * key can be replaced while it is in use. Safe for all threads.
+ * A key for signing and verifying JWTs. A server may run without one, in which case nothing is signed and every request
+ * is allowed. The key can be rotated while in use. Thread-safe.
  *
- * <p>Tokens are signed by HS256; HS384 and HS512 are accepted too. The claim {@code fid} names the file that a token is
- * for, and {@code count} how many ids it is good for, starting with {@code fid} ({@code fid_1}, {@code fid_2} …).
- * {@code exp} and {@code nbf} are seconds since the epoch, compared without leeway.
+ * <p>Tokens are signed with HS256; HS384 and HS512 are also accepted. The {@code fid} claim identifies the file, and
+ * {@code count} is the number of ids covered, starting at {@code fid} ({@code fid_1}, {@code fid_2}, ...). {@code exp}
+ * and {@code nbf} are in seconds since the epoch and are compared without leeway.
  *
  * <p>Source: docs/protocol/configuration.md, Tokens.
  */
 public final class TokenKey {
-    /** Longer tokens are refused without parsing them. */
+    /** Maximum token length; longer tokens are rejected without parsing. */
     private static final int MAX_TOKEN_CHARS = 8192;
 
     private static final String SIGNING_ALGORITHM = "HmacSHA256";
@@ -32,22 +32,28 @@ public final class TokenKey {
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
     private static final String HEADER = encode("{\"alg\":\"HS256\",\"typ\":\"JWT\"}");
 
-    /** @param key empty for none */
+    /**
+     * The key material and token lifetime.
+     *
+     * @param key the key, or empty if none
+     */
     private record Secret(byte[] key, Duration life) {}
 
     private final InstantSource clock;
     private volatile Secret secret;
 
     /**
-     * @param key empty for none
-     * @param validSeconds how long a signed token is valid; 0 for ever
+     * Creates a token key.
+     *
+     * @param key the key, or empty if none
+     * @param validSeconds token lifetime; 0 means no expiry
      */
     public TokenKey(String key, int validSeconds, InstantSource clock) {
         this.clock = clock;
         this.secret = secret(key, validSeconds);
     }
 
-    /** Signs and checks with another key from now on, or with none. */
+    /** Rotates to a new key; the empty string removes the key. */
     public void replaceBy(String key, int validSeconds) {
         secret = secret(key, validSeconds);
     }
@@ -56,26 +62,35 @@ public final class TokenKey {
         return new Secret(key.getBytes(StandardCharsets.UTF_8), Duration.ofSeconds(validSeconds));
     }
 
-    /** False if there is no key, so that requests need no token. */
+    /** Returns whether a key is set; if not, requests need no token. */
     public boolean isSet() {
         return secret.key.length > 0;
     }
 
-    /** A token for a file; empty if there is no key. @param fileId without {@code _N} */
+    /**
+     * Returns a token for a file, or the empty string if there is no key.
+     *
+     * @param fileId the file id, without {@code _N}
+     */
     public String sign(String fileId) {
         return sign(fileId, secret.life);
     }
 
-    /** A token for the ids of one assignment; empty if there is no key. @param count how many, {@code fileId} included */
+    /**
+     * Returns a token for the ids of one assignment, or the empty string if there is no key.
+     *
+     * @param count the number of ids, including {@code fileId}
+     */
     public String sign(String fileId, long count) {
         return sign(fileId, ",\"count\":" + count, secret.life);
     }
 
     /**
-     * A token for the file of a URL; empty if there is no key, or the text is no file id. Servers compare the id as it is written
-     * there. For {@code fid_N} the token is good for all ids up to that one, because it can only name the first.
+     * Returns a token for a file id as it appears in a URL, or the empty string if there is no key or the text is not a
+     * file id. Servers compare the id verbatim. For {@code fid_N}, the token covers all ids up to that one, because it
+     * can only name the first.
      *
-     * @param written volume, comma, key and cookie; perhaps with {@code _N} and an extension
+     * @param written volume, comma, key and cookie, optionally followed by {@code _N} and an extension
      */
     public String signWritten(String written) {
         if (!isSet() || written.isEmpty()) return "";
@@ -90,18 +105,18 @@ public final class TokenKey {
         }
     }
 
-    /** The same with its own validity period; zero for ever. */
+    /** Like {@link #sign(String)}, but with an explicit lifetime; zero means no expiry. */
     public String sign(String fileId, Duration life) {
         return sign(fileId, "", life);
     }
 
-    /** A token that names no file but whom it is for; empty if there is no key. */
+    /** Returns a token for an audience rather than a file, or the empty string if there is no key. */
     String signAudience(String audience, Duration life) {
         return signClaims("\"aud\":\"" + audience + "\"", life);
     }
 
     private String sign(String fileId, String more, Duration life) {
-        // File ids are digits, a comma and hex digits; nothing in them needs an escape.
+        // File ids consist of digits, a comma and hex digits, so they need no escaping.
         return signClaims("\"fid\":\"" + fileId + "\"" + more, life);
     }
 
@@ -113,22 +128,28 @@ public final class TokenKey {
         return signed + "." + BASE64.encodeToString(mac(SIGNING_ALGORITHM, key, signed));
     }
 
-    /** True if there is no key, or the token is signed with it, valid now, and names exactly this file. */
+    /**
+     * Returns true if there is no key, or if the token is signed with it, is currently valid, and names exactly this
+     * file.
+     */
     public boolean admits(String token, String fileId) {
         return admits(token, fileId, 0);
     }
 
     /**
-     * The same for one of several ids that were given at once.
+     * Like {@link #admits(String, String)}, but for one id of a batch assignment.
      *
-     * @param delta what stands after the underscore of the id; 0 for nothing. Tokens that name no count admit any
+     * @param delta the id's {@code _delta} suffix, or 0 if none. A token without a count accepts any delta
      */
     public boolean admits(String token, String fileId, long delta) {
         return !isSet() || claims(token)
                 .filter(claims -> claims.text("fid").equals(fileId) && delta < claims.number("count", Double.MAX_VALUE)).isPresent();
     }
 
-    /** The claims of a token; empty if there is no key, the token is not signed with it, or it is not valid now. */
+    /**
+     * Returns a token's claims, or empty if there is no key, the signature does not match, or the token is not
+     * currently valid.
+     */
     public Optional<TokenClaims> claims(String token) {
         byte[] key = secret.key;
         if (key.length == 0 || token.length() > MAX_TOKEN_CHARS) return Optional.empty();

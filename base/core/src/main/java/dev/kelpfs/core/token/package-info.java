@@ -1,6 +1,6 @@
 /**
- * Signed tokens (JWT, RFC 7519) by which one server of a cluster lets a client use another one. Masters sign them, volume servers
- * check them; both know the same key. Start at {@link dev.kelpfs.core.token.TokenKey}.
+ * Signed tokens (JWT, RFC 7519) with which one server authorizes a client to access another. Masters sign them and
+ * volume servers verify them, using a shared key. Start with {@link dev.kelpfs.core.token.TokenKey}.
  */
 @NullMarked
 package dev.kelpfs.core.token;

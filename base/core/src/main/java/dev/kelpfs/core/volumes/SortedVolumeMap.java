@@ -6,10 +6,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map from volume ids to objects in the order of the ids, compared unsigned. Takes 8 to 12 bytes an entry, besides the value. A change
- * moves all larger ids, so it suits the volumes of one server, not those of a cluster. For one thread at a time.
+ * A map from volume ids to objects, sorted by unsigned id. Uses 8 to 12 bytes per entry, excluding the value. Each
+ * insertion or removal shifts all larger ids, so it suits the volumes of one server but not a whole cluster. Not
+ * thread-safe.
  *
- * @param <T> the values
+ * @param <T> the value type
  */
 public final class SortedVolumeMap<T> {
     private int[] ids = {};
@@ -20,7 +21,7 @@ public final class SortedVolumeMap<T> {
         return size;
     }
 
-    /** The value of a volume; null if there is none. */
+    /** Returns the value for a volume, or null if absent. */
     @SuppressWarnings("unchecked")
     public @Nullable T get(int id) {
         int place = find(id);
@@ -45,7 +46,7 @@ public final class SortedVolumeMap<T> {
         values[place] = value;
     }
 
-    /** Removes a volume; does nothing if it is not there. */
+    /** Removes a volume, if present. */
     public void remove(int id) {
         int place = find(id);
         if (place < 0) return;
@@ -56,12 +57,12 @@ public final class SortedVolumeMap<T> {
         if (size < ids.length >> 2) resize(ids.length >> 1);
     }
 
-    /** The ids, ascending; a copy. */
+    /** Returns a copy of the ids in ascending order. */
     public int[] ids() {
         return Arrays.copyOf(ids, size);
     }
 
-    /** The values in the order of their ids, as they are at the moment of each call. It must not be read while this map changes. */
+    /** Returns a live view of the values in id order. It must not be read while the map is being modified. */
     public List<T> values() {
         return new AbstractList<>() {
             @Override
@@ -78,7 +79,7 @@ public final class SortedVolumeMap<T> {
         };
     }
 
-    /** The place of an id; if it is not there, the place where it belongs, as in {@link Arrays#binarySearch(int[], int)}. */
+    /** Returns the index of an id, or its encoded insertion point as in {@link Arrays#binarySearch(int[], int)}. */
     private int find(int id) {
         int low = 0;
         int high = size - 1;

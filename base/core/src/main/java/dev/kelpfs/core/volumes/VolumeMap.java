@@ -7,16 +7,17 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash map from volume ids to objects, without an order. Takes 11 to 21 bytes an entry, besides the value. For one thread at a time.
+ * An unordered hash map from volume ids to objects. Uses 11 to 21 bytes per entry, excluding the value. Not
+ * thread-safe.
  *
- * @param <T> the values
+ * @param <T> the value type
  */
 public final class VolumeMap<T> {
     private static final int SMALLEST = 8;
-    /** Spreads ids that lie close together. It is odd, so that each id gets a place of its own while there are enough. */
+    /** Hash multiplier that scatters nearby ids. It is odd, so ids get distinct slots as long as there are enough. */
     private static final int SPREAD = 0x9E3779B9;
 
-    /** Ids and values at the same places. A place without a value is free. */
+    /** Parallel arrays of ids and values. A slot with a null value is free. */
     private int[] ids = new int[SMALLEST];
     private @Nullable Object[] values = new Object[SMALLEST];
     private int size;
@@ -25,7 +26,7 @@ public final class VolumeMap<T> {
         return size;
     }
 
-    /** The value of a volume; null if there is none. */
+    /** Returns the value for a volume, or null if absent. */
     @SuppressWarnings("unchecked")
     public @Nullable T get(int id) {
         return (T) values[find(id)];
@@ -35,7 +36,7 @@ public final class VolumeMap<T> {
     public void put(int id, T value) {
         int place = find(id);
         if (values[place] == null) {
-            // At most three quarters are in use, so that a search soon meets a free place.
+            // Keep the load factor at or below 0.75 so that probe sequences stay short.
             if (size + 1 > ids.length - (ids.length >> 2)) {
                 resize(ids.length * 2);
                 place = find(id);
@@ -46,13 +47,13 @@ public final class VolumeMap<T> {
         values[place] = value;
     }
 
-    /** Removes a volume; does nothing if it is not there. */
+    /** Removes a volume, if present. */
     public void remove(int id) {
         int free = find(id);
         if (values[free] == null) return;
         size--;
         int mask = ids.length - 1;
-        // Moves later entries up that a search would not find behind a free place.
+        // Shift back later entries that the new gap would make unreachable.
         for (int next = free + 1 & mask; values[next] != null; next = next + 1 & mask) {
             int wanted = start(ids[next]);
             if ((next - wanted & mask) < (next - free & mask)) continue;
@@ -64,7 +65,7 @@ public final class VolumeMap<T> {
         if (ids.length > SMALLEST && size < ids.length >> 3) resize(ids.length >> 1);
     }
 
-    /** The values, without an order. They must not be read while this map changes. */
+    /** Returns an unordered view of the values. It must not be read while the map is being modified. */
     public Collection<T> values() {
         return new AbstractCollection<>() {
             @Override
@@ -103,7 +104,7 @@ public final class VolumeMap<T> {
         }
     }
 
-    /** The place of an id, or the free one where it belongs. */
+    /** Returns the slot that holds an id, or the free slot where it belongs. */
     private int find(int id) {
         int mask = ids.length - 1;
         int place = start(id);

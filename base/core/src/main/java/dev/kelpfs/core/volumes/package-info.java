@@ -1,6 +1,6 @@
 /**
- * Maps with volume ids as keys, for the millions of volumes that a master knows. An entry takes a tenth of the memory that it takes in
- * the maps of Java. Start at {@link dev.kelpfs.core.volumes.VolumeMap}.
+ * Compact maps keyed by volume id, for the millions of volumes that a master tracks. An entry uses a tenth of the
+ * memory of a JDK map entry. Start with {@link dev.kelpfs.core.volumes.VolumeMap}.
  */
 @NullMarked
 package dev.kelpfs.core.volumes;

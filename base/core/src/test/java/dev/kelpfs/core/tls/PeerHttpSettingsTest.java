@@ -11,7 +11,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import org.junit.jupiter.api.Test;
 
 class PeerHttpSettingsTest {
-    /** A TLS connection can be caused by a redirect, or by an address with the wrong scheme. */
+    /** A redirect, or an address with the wrong scheme, can lead to a TLS connection. */
     @Test
     void aClientForPlainHttpSaysSoWhenItMeetsTls() throws Exception {
         InetAddress here = InetAddress.getLoopbackAddress();

@@ -37,7 +37,7 @@ class ClusterKeyTest {
         assertThat(server.admits(token)).as("even though it was accepted before").isFalse();
     }
 
-    /** Both are signed with the same key, but whoever may write one file must not administer the cluster. */
+    /** Both are signed with the same key, but permission to write one file must not grant cluster administration. */
     @Test
     void tokensForFilesAndForCallsAreNotTheSame() {
         TokenKey files = new TokenKey("secret", 10, () -> now);

@@ -7,7 +7,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Both maps against a map of Java, with random changes. */
+/** Checks both maps against a JDK map under random changes. */
 class VolumeMapsTest {
     private static final int CHANGES = 4_000;
 
@@ -19,7 +19,7 @@ class VolumeMapsTest {
             SortedVolumeMap<String> sorted = new SortedVolumeMap<>();
             TreeMap<Integer, String> expected = new TreeMap<>(Integer::compareUnsigned);
             for (int change = 0; change < CHANGES; change++) {
-                // Half of them above 2^31. Grows first and shrinks in the end.
+                // Half of the ids are above 2^31. The maps grow at first and shrink toward the end.
                 int id = random.nextInt(range) * (random.nextBoolean() ? 1 : -1);
                 if (random.nextInt(CHANGES) > change) {
                     String value = id + " " + change;
@@ -32,7 +32,7 @@ class VolumeMapsTest {
                     sorted.remove(gone);
                     expected.remove(gone);
                 }
-                // Not with assertThat, which takes longer than all the rest.
+                // Avoid assertThat here: it would dominate the run time.
                 boolean equal = Objects.equals(hashed.get(id), expected.get(id)) && Objects.equals(sorted.get(id), expected.get(id))
                         && hashed.size() == expected.size();
                 if (!equal) assertEqual(hashed, sorted, expected);

@@ -2,7 +2,7 @@ package dev.kelpfs.disk.faulty;
 
 import java.io.IOException;
 
-/** Thrown by every call after the simulated death of the process. */
+/** Thrown by every call after a simulated process crash. */
 public final class CrashedException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -3,10 +3,10 @@ package dev.kelpfs.disk.faulty;
 import java.nio.file.Path;
 
 /**
- * One call that reaches a faulty disk.
+ * A call made to a faulty disk.
  *
- * @param number position among the calls that change or sync something, from 1; 0 for a read
- * @param bytes length of a write or read, or space to reserve; 0 otherwise
+ * @param number one-based index among mutating and sync calls; 0 for a read
+ * @param bytes length of the write, read or reservation; otherwise 0
  */
 public record DiskCall(int number, Kind kind, Path path, long bytes) {
     public enum Kind { READ, CREATE, RESERVE, WRITE, TRUNCATE, SYNC, RENAME, DELETE, SYNC_DIRECTORY }

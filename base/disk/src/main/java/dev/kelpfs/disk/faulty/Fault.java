@@ -10,13 +10,13 @@ public sealed interface Fault {
     record None() implements Fault {}
 
     /**
-     * The call throws, after a write has written its first {@code doneBytes} bytes.
+     * The call throws; a write first writes {@code doneBytes} bytes.
      *
-     * @param failure thrown as it is
+     * @param failure the exception to throw, unwrapped
      */
     record Fail(IOException failure, int doneBytes) implements Fault {}
 
-    /** The process crashes in this call, after a write has written its first {@code doneBytes} bytes. */
+    /** The process crashes during the call; a write first writes {@code doneBytes} bytes. */
     record Crash(int doneBytes) implements Fault {}
 
     /** A sync reports success but makes nothing durable. */

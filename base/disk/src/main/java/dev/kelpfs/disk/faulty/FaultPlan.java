@@ -1,13 +1,13 @@
 package dev.kelpfs.disk.faulty;
 
-/** Decides which fault each call gets. Called under the disk's lock, in the order of the calls. */
+/** Decides which fault to inject into each call. Invoked under the disk's lock, in call order. */
 @FunctionalInterface
 public interface FaultPlan {
     FaultPlan NONE = _ -> Fault.NONE;
 
     Fault decide(DiskCall call);
 
-    /** The process crashes in the call with this number, after a write has written its first {@code doneBytes} bytes. */
+    /** Returns a plan that crashes the process during the given call; a write first writes {@code doneBytes} bytes. */
     static FaultPlan crashAt(int number, int doneBytes) {
         return call -> call.number() == number ? new Fault.Crash(doneBytes) : Fault.NONE;
     }

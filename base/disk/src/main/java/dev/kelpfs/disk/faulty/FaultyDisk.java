@@ -26,10 +26,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A memory disk that injects the faults of a {@link FaultPlan} and tracks what was synced. Its initial content counts
- * as durable; so do directories as soon as they are created. The name of a file is durable once its directory was
- * synced, its content once the file was. After a failed sync the changes that it covered stay uncertain for good: no
- * later sync makes them durable, because the kernel marks such pages as written.
+ * An in-memory disk that injects faults from a {@link FaultPlan} and tracks what has been synced. The initial content
+ * is durable, and so are directories as soon as they are created. A file's directory entry becomes durable when the
+ * directory is synced, and its content when the file is synced. Changes covered by a failed sync stay in doubt
+ * permanently: the kernel marks their pages clean, so no later sync makes them durable.
  */
 public final class FaultyDisk implements Disk {
     private static final long CAPACITY_BYTES = 1L << 30;
@@ -37,7 +37,6 @@ public final class FaultyDisk implements Disk {
     private final MemoryDisk live;
     private final FaultPlan plan;
 
-    // All guarded by this.
     @GuardedBy("this")
     private final Map<Path, FileHistory> names = new HashMap<>();
     @GuardedBy("this")
@@ -61,7 +60,7 @@ public final class FaultyDisk implements Disk {
         record Removed(Path path) implements NameChange {}
     }
 
-    /** Wraps a memory disk, which must not be used directly any more. */
+    /** Wraps a memory disk, which must no longer be used directly. */
     public FaultyDisk(MemoryDisk live, FaultPlan plan) {
         this.live = live;
         this.plan = plan;
@@ -72,26 +71,26 @@ public final class FaultyDisk implements Disk {
         });
     }
 
-    /** Number of calls so far that change or sync something. */
+    /** Returns the number of mutating and sync calls so far. */
     public synchronized int calls() {
         return calls;
     }
 
-    /** True after the simulated process has crashed. */
+    /** Returns whether the simulated process has crashed. */
     public synchronized boolean hasCrashed() {
         return crashed;
     }
 
-    /** The disk after a crash of the process, without a power loss: everything that was written is there. */
+    /** Returns the disk as it would be after a process crash without power loss: all writes are preserved. */
     public synchronized MemoryDisk afterProcessDeath() {
         return diskWith(names, FileHistory::current);
     }
 
     /**
-     * The same, if the interrupted write had written another number of bytes. Only for a process that crashed before
-     * its write wrote anything.
+     * Like {@link #afterProcessDeath()}, but as if the interrupted write had written the given number of bytes. Valid
+     * only if the process crashed before that write wrote anything.
      *
-     * @param doneBytes 0 to the length of the write
+     * @param doneBytes from 0 to the length of the write
      */
     public synchronized MemoryDisk afterProcessDeath(int doneBytes) {
         TornWrite write = torn;
@@ -100,7 +99,7 @@ public final class FaultyDisk implements Disk {
         return diskWith(names, file -> file == write.file() ? file.currentWith(write.offset(), done) : file.current());
     }
 
-    /** The disk as the next start finds it after a power loss now. */
+    /** Returns the disk as a restarted process would find it if power were lost now. */
     public synchronized MemoryDisk afterPowerLoss(PowerLossChoices losses) {
         Map<Path, FileHistory> left = new HashMap<>(durableNames);
         for (NameChange change : namesSince) {
@@ -112,8 +111,8 @@ public final class FaultyDisk implements Disk {
     private MemoryDisk diskWith(Map<Path, FileHistory> left, Function<FileHistory, byte[]> content) {
         Set<Path> directories = new HashSet<>(live.directories());
         Map<Path, byte[]> contents = new TreeMap<>();
-        for (Path path : left.keySet()) directories.add(path.getParent()); // if the removal of a file is lost, so is that of its directory
-        // Sorted by name, so that the same choices give the same disk.
+        for (Path path : left.keySet()) directories.add(path.getParent()); // if a file's deletion is lost, its directory's deletion is lost too
+        // Sort by name so that the same choices produce the same disk.
         new TreeMap<>(left).forEach((path, file) -> contents.put(path, content.apply(file)));
         try {
             return MemoryDisk.of(InstantSource.fixed(Instant.EPOCH), CAPACITY_BYTES, directories, contents);
@@ -182,7 +181,7 @@ public final class FaultyDisk implements Disk {
         Fault fault = inject(DiskCall.Kind.SYNC_DIRECTORY, directory, 0);
         live.syncDirectory(directory);
         if (fault instanceof Fault.Lie) return;
-        // Earlier changes of the same names become durable too, or they would later undo this one.
+        // Earlier changes to the same paths become durable too; otherwise replaying them would undo this one.
         Path parent = clean(directory);
         Set<Path> covered = new HashSet<>();
         Set<NameChange> durable = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -233,12 +232,15 @@ public final class FaultyDisk implements Disk {
         return lock;
     }
 
-    /** Counts the call and injects its fault. Returns {@link Fault#NONE} or {@link Fault.Lie} if the call is to be executed. */
+    /**
+     * Counts the call and injects its fault. Returns {@link Fault#NONE} or {@link Fault.Lie} if the call should
+     * proceed.
+     */
     synchronized Fault inject(DiskCall.Kind kind, Path path, long bytes) throws IOException {
         return inject(kind, path, bytes, _ -> {});
     }
 
-    /** The same for a write, which may write some of its bytes before it fails. */
+    /** Counts a write and injects its fault; the write may partially complete before failing. */
     synchronized Fault inject(DiskCall.Kind kind, Path path, long bytes, PartialWrite partial) throws IOException {
         checkAlive();
         if (kind != DiskCall.Kind.READ) calls++;
@@ -263,7 +265,7 @@ public final class FaultyDisk implements Disk {
         void write(int bytes) throws IOException;
     }
 
-    /** Records the write in which the process crashed before any byte was written. */
+    /** Records the write during which the process crashed, before any bytes were written. */
     synchronized void recordCrash(FileHistory file, long offset, byte[] bytes) {
         torn = new TornWrite(file, offset, bytes);
     }
@@ -299,7 +301,7 @@ public final class FaultyDisk implements Disk {
         switch (change) {
             case NameChange.Linked(Path path, FileHistory file) -> to.put(path, file);
             case NameChange.Renamed(var _, Path target, FileHistory file) -> {
-                // Also if an earlier rename is lost: a file has only one name.
+                // A file has only one name, even if an earlier rename was lost.
                 to.values().removeIf(file::equals);
                 to.put(target, file);
             }

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** An open file of a faulty disk. */
+/** An open file on a faulty disk. */
 final class FaultyFile implements DiskFile {
     private final FaultyDisk disk;
     private final Path path;

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
-/** The durable content of one file, and the changes made to it since. Guarded by its disk. */
+/** The durable content of one file and the changes made since. Guarded by the owning disk's lock. */
 final class FileHistory {
-    /** Content reaches a device in pieces of this size, in any order. */
+    /** Writeback granularity; pages may reach the device in any order. */
     private static final int PAGE_BYTES = 4096;
 
     private sealed interface Change {
@@ -16,11 +16,11 @@ final class FileHistory {
         record Truncate(long size) implements Change {}
     }
 
-    /** How far a change has come on its way to the device. */
+    /** The durability state of a change. */
     private enum State {
         /** The next sync makes it durable. */
         PENDING,
-        /** A sync that covered it failed. The kernel marks it as written, so no later sync makes it durable. */
+        /** Covered by a failed sync. The kernel has marked it clean, so no later sync makes it durable. */
         DOUBTFUL,
         /** Durable, but listed separately because an earlier change is not. */
         DURABLE
@@ -28,7 +28,7 @@ final class FileHistory {
 
     private record Step(Change change, State state) {}
 
-    /** The outcome of one change after a power loss: content with it, without it, or with a part of it. */
+    /** Decides the outcome of one change after a power loss: applied, lost, or partially applied. */
     private interface Fate {
         byte[] of(byte[] content, Step step);
     }
@@ -65,17 +65,17 @@ final class FileHistory {
         since.replaceAll(step -> step.state() == State.PENDING ? new Step(step.change(), state) : step);
     }
 
-    /** Content as the kernel shows it. */
+    /** Returns the content as seen through the page cache. */
     byte[] current() {
         return replay((content, step) -> applied(content, step.change()));
     }
 
-    /** The same after one more write. */
+    /** Like {@link #current}, but with one additional write applied. */
     byte[] currentWith(long offset, byte[] bytes) {
         return bytes.length == 0 ? current() : applied(current(), new Change.Write(offset, bytes));
     }
 
-    /** Content after a power loss. Each change that is not durable is kept, lost, or (a write) kept in part. */
+    /** Returns the content after a power loss. Each non-durable change is kept or lost; a write may also be torn. */
     byte[] after(PowerLossChoices losses) {
         return replay((content, step) -> {
             if (step.state() == State.DURABLE) return applied(content, step.change());
@@ -94,7 +94,7 @@ final class FileHistory {
         int choice = losses.choose(wholeOutcomes + (tearable ? 1 : 0) + (pages > 1 ? 1 : 0));
         if (choice == 0) return applied(content, write);
         if (choice == 1) return content;
-        // The length is stored apart from the content, so the file may be longer and full of zeros.
+        // The length is persisted separately from the content, so the file may be extended with zeros.
         if (choice < wholeOutcomes) return Arrays.copyOf(content, end);
         if (choice == wholeOutcomes) return withBytes(content, write, 0, losses.tear(write.bytes().length));
         return withSomePages(content, write, pages, losses);
@@ -104,7 +104,7 @@ final class FileHistory {
         return (int) ((write.offset() % PAGE_BYTES + write.bytes().length + PAGE_BYTES - 1) / PAGE_BYTES);
     }
 
-    // Pages are written in any order, and the length apart from them.
+    // Pages are written back in any order, independently of the length.
     private static byte[] withSomePages(byte[] content, Change.Write write, int pages, PowerLossChoices losses) {
         BitSet kept = losses.pages(pages);
         byte[] result = content;
@@ -129,7 +129,7 @@ final class FileHistory {
         };
     }
 
-    /** The content after applying bytes {@code from} to {@code to} of a write. */
+    /** Returns the content after applying bytes {@code from} to {@code to} of a write. */
     private static byte[] withBytes(byte[] content, Change.Write write, int from, int to) {
         byte[] result = Arrays.copyOf(content, Math.max(content.length, (int) write.offset() + to));
         System.arraycopy(write.bytes(), from, result, (int) write.offset() + from, to - from);

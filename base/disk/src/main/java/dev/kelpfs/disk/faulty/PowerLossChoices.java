@@ -5,18 +5,18 @@ import java.util.random.RandomGenerator;
 
 /** Chooses which unsynced changes survive a power loss. */
 public interface PowerLossChoices {
-    /** Returns a number from 0 (inclusive) to {@code bound} (exclusive); 0 stands for "survives". */
+    /** Returns a number from 0 (inclusive) to {@code bound} (exclusive); 0 means that the change survives. */
     int choose(int bound);
 
     /**
-     * How many bytes of a torn write of {@code length} bytes survive: 1 to {@code length - 1}. Called only for lengths
-     * of 2 and more.
+     * Returns how many bytes of a torn write survive, from 1 to {@code length - 1}. Called only if {@code length} is at
+     * least 2.
      */
     int tear(int length);
 
     /**
-     * Which pages survive of a write that touches {@code count} of them: at least one, and not all. Called only for
-     * counts of 2 and more.
+     * Returns the surviving pages of a write that spans {@code count} pages: at least one, but not all. Called only if
+     * {@code count} is at least 2.
      */
     default BitSet pages(int count) {
         BitSet pages = new BitSet(count);
@@ -26,7 +26,7 @@ public interface PowerLossChoices {
         return pages;
     }
 
-    /** Choices drawn at random. */
+    /** Returns an instance that chooses at random. */
     static PowerLossChoices random(RandomGenerator random) {
         return new PowerLossChoices() {
             @Override

@@ -5,11 +5,11 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Enumerates all sequences of choices, one power loss after another, like an odometer. To use it, simulate the power
- * loss, check the remaining files, and repeat while {@link #next()} is true. Writes are torn at three places (after the
- * first byte, in the middle, before the last byte) or after every byte. For a write of up to four pages every subset of
- * them survives once; for a longer one the first, a middle or the last page alone, all but one of these, and every
- * second page.
+ * Enumerates every sequence of choices like an odometer, one power loss at a time. Simulate the power loss, check the
+ * surviving files, and repeat while {@link #next()} returns true. Writes are torn either at three points (after the
+ * first byte, in the middle, before the last byte) or after every byte. For writes of up to four pages, every subset of
+ * pages survives once. For longer writes, the cases are: only the first, a middle or the last page; all but one of
+ * these; and every other page.
  */
 public final class PowerLossEnumerator implements PowerLossChoices {
     private static final int MAX_PAGES_FOR_ALL_SUBSETS = 4;
@@ -18,7 +18,7 @@ public final class PowerLossEnumerator implements PowerLossChoices {
     private final boolean atEveryByte;
     private int position;
 
-    /** Tears writes at three places. */
+    /** Creates an enumerator that tears writes at three points. */
     public PowerLossEnumerator() {
         this(false);
     }
@@ -27,7 +27,10 @@ public final class PowerLossEnumerator implements PowerLossChoices {
         this.atEveryByte = atEveryByte;
     }
 
-    /** Tears writes after every byte; only for a few unsynced writes, because the number of cases grows fast. */
+    /**
+     * Creates an enumerator that tears writes after every byte. Suitable only for a few unsynced writes, because the
+     * number of cases grows quickly.
+     */
     public static PowerLossEnumerator tearingAtEveryByte() {
         return new PowerLossEnumerator(true);
     }
@@ -65,7 +68,7 @@ public final class PowerLossEnumerator implements PowerLossChoices {
         return pages;
     }
 
-    /** Moves on to the next sequence; false if there is none. */
+    /** Advances to the next sequence, or returns false if there is none. */
     public boolean next() {
         while (digits.size() > position) digits.removeLast();
         position = 0;

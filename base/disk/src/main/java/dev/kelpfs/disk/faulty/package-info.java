@@ -1,11 +1,10 @@
 /**
- * A disk with planned faults, for testing that written data survive crashes. Start at
- * {@link dev.kelpfs.disk.faulty.FaultyDisk}.
+ * A fault-injecting disk for crash consistency tests. Start with {@link dev.kelpfs.disk.faulty.FaultyDisk}.
  *
- * <p>It tracks what was synced. After a crash it returns the disk that the next start would find: after the death of
- * the process everything that was written, after a power loss any state that the unsynced changes allow. That state
- * follows from a sequence of small choices ({@link dev.kelpfs.disk.faulty.PowerLossChoices}), drawn at random or
- * enumerated, so that every run can be repeated.
+ * <p>It tracks what has been synced, and after a crash returns the disk that a restarted process would find: all writes
+ * after a process crash, or any state permitted by the unsynced changes after a power loss. That state is determined by
+ * a sequence of small choices ({@link dev.kelpfs.disk.faulty.PowerLossChoices}), either random or enumerated, so every
+ * run is reproducible.
  */
 @NullMarked
 package dev.kelpfs.disk.faulty;

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** A disk that delegates to another one. Subclasses override what they change. As thread-safe as that disk. */
+/**
+ * A disk that forwards all calls to a delegate; subclasses override individual methods. Thread-safe if the delegate is.
+ */
 public class ForwardingDisk implements Disk {
     private final Disk delegate;
     private final UnaryOperator<DiskFile> wrapper;
@@ -19,7 +21,11 @@ public class ForwardingDisk implements Disk {
         this(delegate, UnaryOperator.identity());
     }
 
-    /** @param wrapper wraps each file that is opened, mostly in a {@link ForwardingFile} */
+    /**
+     * Creates a forwarding disk that wraps opened files.
+     *
+     * @param wrapper wraps each opened file, typically in a {@link ForwardingFile}
+     */
     public ForwardingDisk(Disk delegate, UnaryOperator<DiskFile> wrapper) {
         this.delegate = delegate;
         this.wrapper = wrapper;

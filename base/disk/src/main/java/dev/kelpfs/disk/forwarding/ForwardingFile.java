@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * A file that delegates to another one. Subclasses override what they change. {@link #send} is not supported, so that
- * all bytes read pass through this object.
+ * A file that forwards calls to a delegate; subclasses override individual methods. {@link #send} is unsupported, so
+ * that all reads pass through this object.
  */
 public class ForwardingFile implements DiskFile {
     private final DiskFile delegate;

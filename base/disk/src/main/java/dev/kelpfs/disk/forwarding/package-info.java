@@ -1,7 +1,7 @@
 /**
- * Delegates all calls to another disk. Tests and measurements override single methods of
- * {@link dev.kelpfs.disk.forwarding.ForwardingDisk} or {@link dev.kelpfs.disk.forwarding.ForwardingFile}, and need no
- * change when the interfaces get new methods.
+ * Forwarding wrappers for disks and files. Tests and benchmarks override individual methods of
+ * {@link dev.kelpfs.disk.forwarding.ForwardingDisk} or {@link dev.kelpfs.disk.forwarding.ForwardingFile}, and keep
+ * working when the interfaces gain methods.
  */
 @NullMarked
 package dev.kelpfs.disk.forwarding;

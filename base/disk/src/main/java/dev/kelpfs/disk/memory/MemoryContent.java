@@ -8,23 +8,22 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 
-/** Content of one file. It stays readable while the file is open, also after the file was renamed or removed. */
+/** The content of one file. It remains readable while the file is open, even after a rename or delete. */
 final class MemoryContent {
-    private static final int MAX_BYTES = Integer.MAX_VALUE - 8; // of an array
+    private static final int MAX_BYTES = Integer.MAX_VALUE - 8; // maximum array length
 
     private final Path path;
     private final MemorySpace space;
     private final InstantSource clock;
 
-    // All guarded by this.
     @GuardedBy("this")
     private byte[] bytes;
     @GuardedBy("this")
-    private boolean shared; // the array is used elsewhere too, and must be copied before a change
+    private boolean shared; // the array is shared and must be copied on write
     @GuardedBy("this")
     private int size;
     @GuardedBy("this")
-    private long taken; // space for content and reservations; 0 after the file was removed
+    private long taken; // space used by content and reservations; 0 once the file is deleted
     @GuardedBy("this")
     private Instant modified;
     @GuardedBy("this")
@@ -34,7 +33,11 @@ final class MemoryContent {
         this(path, new byte[0], space, clock);
     }
 
-    /** @param bytes the content, never changed here; its space is already counted as used */
+    /**
+     * Creates a file with initial content.
+     *
+     * @param bytes the content, which is never modified in place; its space is already accounted for
+     */
     MemoryContent(Path path, byte[] bytes, MemorySpace space, InstantSource clock) {
         this.path = path;
         this.bytes = bytes;
@@ -55,7 +58,7 @@ final class MemoryContent {
         return count;
     }
 
-    /** Writes all of the source, or as much as fits before the disk is full. */
+    /** Writes the entire source, or as much as fits before the disk fills up. */
     synchronized void write(ByteBuffer source, long offset) throws DiskFullException {
         if (offset < 0) throw new IllegalArgumentException("negative offset " + offset);
         if (!source.hasRemaining()) return;
@@ -83,7 +86,7 @@ final class MemoryContent {
         shared = false;
     }
 
-    /** Reserves space for the first {@code bytes} bytes, which no other file can use then. */
+    /** Reserves space for the first {@code bytes} bytes, making it unavailable to other files. */
     synchronized void reserve(long bytes) throws DiskFullException {
         take(bytes);
     }
@@ -105,7 +108,7 @@ final class MemoryContent {
         }
         if (shared) copyBytes((int) newSize);
         else Arrays.fill(bytes, (int) newSize, size, (byte) 0);
-        // Space reserved past the new end is released too, as on other file systems.
+        // As on real file systems, this also releases space reserved past the new end.
         if (hasName) space.release(taken - newSize);
         if (hasName) taken = newSize;
         size = (int) newSize;

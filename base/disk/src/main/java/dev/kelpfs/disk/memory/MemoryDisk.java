@@ -27,12 +27,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A disk in the heap with a fixed capacity. The root of every path exists. */
+/** A fixed-capacity disk held on the heap. The root directory always exists. */
 public final class MemoryDisk implements Disk {
     private final InstantSource clock;
     private final MemorySpace space;
 
-    // Names are guarded by this; each content has its own lock.
+    // The namespace is guarded by this; each file's content has its own lock.
     @GuardedBy("this")
     private final Map<Path, MemoryContent> files = new TreeMap<>();
     @GuardedBy("this")
@@ -41,23 +41,26 @@ public final class MemoryDisk implements Disk {
     private final Map<Path, String> locks = new HashMap<>();
 
     /**
-     * @param capacityBytes total size of all files; beyond it writes throw {@link dev.kelpfs.disk.DiskFullException}
+     * Creates an empty disk.
+     *
+     * @param capacityBytes maximum total size of all files; writes beyond it throw
+     *     {@link dev.kelpfs.disk.DiskFullException}
      */
     public MemoryDisk(InstantSource clock, long capacityBytes) {
         this.clock = clock;
         this.space = new MemorySpace(capacityBytes);
     }
 
-    /** A disk of 1 GiB whose clock always shows the epoch. */
+    /** Creates a 1 GiB disk whose clock is fixed at the epoch. */
     public MemoryDisk() {
         this(InstantSource.fixed(Instant.EPOCH), 1L << 30);
     }
 
     /**
-     * A disk with these files.
+     * Creates a disk with the given files.
      *
-     * @param contents by absolute name, in directories that are given too; not copied, so the caller must not change
-     *     them any more
+     * @param contents file contents by absolute path, whose parents must be in {@code directories}; the arrays are not
+     *     copied and must not be modified afterwards
      */
     public static MemoryDisk of(InstantSource clock, long capacityBytes, Set<Path> directories, Map<Path, byte[]> contents)
             throws IOException {
@@ -225,14 +228,14 @@ public final class MemoryDisk implements Disk {
         return new MemoryLock(name);
     }
 
-    /** All files with their content: what a reboot would find. */
+    /** Returns all files and their contents, as they would be after a reboot. */
     public synchronized Map<Path, byte[]> snapshot() {
         Map<Path, byte[]> contents = new TreeMap<>();
         files.forEach((path, content) -> contents.put(path, content.bytes()));
         return contents;
     }
 
-    /** Names of all directories but the root. */
+    /** Returns all directories except the root. */
     public synchronized Set<Path> directories() {
         return Set.copyOf(directories);
     }
@@ -250,14 +253,14 @@ public final class MemoryDisk implements Disk {
     }
 
     private static Path clean(Path path) {
-        // A fast path: tests open millions of files, and nearly all names are normalized already.
+        // Fast path: tests open millions of files, and nearly all paths are already normalized.
         return path.isAbsolute() && !path.toString().contains("/.") ? path : path.toAbsolutePath().normalize();
     }
 
     private final class MemoryLock implements DiskLock {
         private final Path name;
         @GuardedBy("MemoryDisk.this")
-        private boolean held = true; // guarded by the disk
+        private boolean held = true; // guarded by the disk's lock
 
         private MemoryLock(Path name) {
             this.name = name;

@@ -7,7 +7,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.NonWritableChannelException;
 import java.nio.file.Path;
 
-/** An open file of a memory disk. */
+/** An open file on a memory disk. */
 final class MemoryFile implements DiskFile {
     private final Path path;
     private final MemoryContent content;

@@ -5,7 +5,7 @@ import dev.kelpfs.disk.DiskFullException;
 import dev.kelpfs.disk.DiskSpace;
 import java.nio.file.Path;
 
-/** The capacity that all files of one memory disk share. */
+/** The capacity shared by all files on a memory disk. */
 final class MemorySpace {
     private final long capacityBytes;
     @GuardedBy("this")

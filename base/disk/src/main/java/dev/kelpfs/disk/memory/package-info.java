@@ -1,7 +1,7 @@
 /**
- * A disk in the heap, for tests and for servers that must leave no files behind. Start at
- * {@link dev.kelpfs.disk.memory.MemoryDisk}. It implements the whole contract of {@link dev.kelpfs.disk.Disk};
- * everything on it counts as durable at once.
+ * An in-memory disk, for tests and for servers that must not leave files behind. Start with
+ * {@link dev.kelpfs.disk.memory.MemoryDisk}. It implements the full {@link dev.kelpfs.disk.Disk} contract, and every
+ * write is immediately considered durable.
  */
 @NullMarked
 package dev.kelpfs.disk.memory;

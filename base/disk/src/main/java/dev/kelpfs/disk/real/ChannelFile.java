@@ -24,8 +24,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A file based on a channel of the JDK, for machines without the native calls. It uses an asynchronous channel whose
- * work is all done by the calling thread: unlike a plain channel it stays open when a reading thread is interrupted.
+ * A file backed by a JDK channel, for platforms without native calls. It uses an asynchronous channel that runs all
+ * work on the calling thread, because unlike a regular channel it stays open when a reader is interrupted.
  */
 final class ChannelFile implements DiskFile {
     private static final CallerRuns CALLER_RUNS = new CallerRuns();
@@ -57,7 +57,7 @@ final class ChannelFile implements DiskFile {
         return new ChannelFile(path, mode != Open.READ, channel);
     }
 
-    /** Makes the names of a directory durable. */
+    /** Syncs a directory's entries to disk. */
     static void syncDirectory(Path directory) throws IOException {
         Set<? extends OpenOption> reading = Set.of(StandardOpenOption.READ);
         try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(directory, reading, CALLER_RUNS)) {
@@ -66,9 +66,9 @@ final class ChannelFile implements DiskFile {
     }
 
     /**
-     * Takes the operating system's lock on the whole file, until the file is closed.
+     * Acquires an OS lock on the whole file, held until the file is closed.
      *
-     * @return false if another process has it
+     * @return false if another process holds it
      */
     boolean tryLock() throws IOException {
         return channel.tryLock() != null;
@@ -139,7 +139,7 @@ final class ChannelFile implements DiskFile {
         channel.close();
     }
 
-    // The work is done before the channel returns the future, so this never waits and cannot be interrupted.
+    // The future is already complete when the channel returns it, so this never blocks and cannot be interrupted.
     private int done(Future<Integer> result, String operation) throws IOException {
         try {
             return result.get();
@@ -165,7 +165,7 @@ final class ChannelFile implements DiskFile {
         if (offset < 0) throw new IllegalArgumentException("negative offset " + offset);
     }
 
-    // The JDK reports the cause only in the text of the message.
+    // The JDK exposes the cause only through the message text.
     private IOException named(IOException failed, String operation) {
         if (failed instanceof ClosedChannelException) return failed;
         String text = String.valueOf(failed.getMessage());
@@ -174,7 +174,7 @@ final class ChannelFile implements DiskFile {
         return new IOException(operation + " " + path + ": " + text, failed);
     }
 
-    /** Runs each task at once in the calling thread. */
+    /** Runs each task synchronously on the calling thread. */
     private static final class CallerRuns extends AbstractExecutorService {
         @Override
         public void execute(Runnable task) {

@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The system calls of 64-bit Linux for files. Pointers are passed as plain addresses; the caller keeps the memory
- * behind them alive. A failed call returns -1 and leaves the error number in the scratch memory.
+ * File system calls on 64-bit Linux. Pointers are passed as raw addresses, and the caller must keep their memory alive.
+ * A failed call returns -1 and stores errno in the scratch memory.
  */
 final class NativeCalls {
     static final int EPERM = 1;
@@ -51,9 +51,9 @@ final class NativeCalls {
             && ValueLayout.ADDRESS.byteSize() == Long.BYTES;
 
     /**
-     * One signature for all calls: every argument takes a 64-bit register, and the function reads as many of them, and
-     * as many bits, as it declares. This holds on all machines for which {@link #LINUX} is true, also for the optional
-     * mode of {@code open}. Each further signature would add about ten milliseconds of code generation to every start.
+     * A single signature for all calls: each argument occupies a 64-bit register, and a function reads only as many
+     * registers and bits as it declares. This holds on every platform where {@link #LINUX} is true, including for the
+     * variadic mode of {@code open}. Each additional signature would add about 10 ms of code generation to startup.
      */
     private static final FunctionDescriptor FIVE_WORDS = FunctionDescriptor.of(LONG, LONG, LONG, LONG, LONG, LONG);
 
@@ -72,18 +72,18 @@ final class NativeCalls {
 
     private NativeCalls() {}
 
-    /** True if these calls work on this machine. */
+    /** Returns whether native calls are available on this platform. */
     static boolean available() {
         return OPEN != null && CLOSE != null && PREAD != null && PWRITE != null && PWRITEV != null && LSEEK != null
                 && FTRUNCATE != null && FDATASYNC != null && FSYNC != null;
     }
 
-    /** True if the C library has non-blocking reads. */
+    /** Returns whether the C library supports non-blocking reads. */
     static boolean hasReadNow() {
         return PREADV2 != null;
     }
 
-    /** True if the C library can copy bytes from a file to a socket. */
+    /** Returns whether the C library supports {@code sendfile}. */
     static boolean hasSend() {
         return SENDFILE != null;
     }
@@ -118,8 +118,8 @@ final class NativeCalls {
     }
 
     /**
-     * Reads only what is in memory. Fails with EAGAIN if nothing is, and with another error number if the file system
-     * cannot tell.
+     * Reads only cached data. Fails with EAGAIN if none is cached, and with a different errno if the file system does
+     * not support this.
      */
     static long preadNow(ScratchMemory scratch, int fd, long address, long bytes, long offset) {
         scratch.vector(0, address, bytes);
@@ -130,9 +130,9 @@ final class NativeCalls {
         }
     }
 
-    /** Copies bytes of a file to a socket. */
+    /** Copies bytes from a file to a socket. */
     static long sendfile(ScratchMemory scratch, int socket, int fd, long offset, long bytes) {
-        // The call takes a pointer to the offset; the vector of the scratch memory has space for it.
+        // The call takes a pointer to the offset, so borrow the scratch iovec to hold it.
         scratch.vector(0, offset, 0);
         try {
             return (long) linked(SENDFILE).invokeExact(scratch.errno, (long) socket, (long) fd, scratch.vectorAddress(), bytes, 0L);
@@ -149,7 +149,7 @@ final class NativeCalls {
         }
     }
 
-    /** Writes the first {@code count} ranges of the scratch's vector. */
+    /** Writes the first {@code count} entries of the scratch iovec. */
     static long pwritev(ScratchMemory scratch, int fd, int count, long offset) {
         try {
             return (long) linked(PWRITEV).invokeExact(scratch.errno, (long) fd, scratch.vectorAddress(), (long) count, offset, 0L);
@@ -190,7 +190,7 @@ final class NativeCalls {
         }
     }
 
-    /** Reserves space without changing the length. Does nothing, successfully, if the C library lacks the call. */
+    /** Preallocates space without changing the length. Succeeds as a no-op if the C library lacks the call. */
     static int reserve(ScratchMemory scratch, int fd, long bytes) {
         if (FALLOCATE == null) return 0;
         try {
@@ -200,7 +200,7 @@ final class NativeCalls {
         }
     }
 
-    // If a check of available() finds a function missing, the whole disk falls back to channels.
+    // If available() finds a function missing, the whole disk falls back to channels.
     @SuppressWarnings("restricted")
     private static @Nullable MethodHandle link(String name) {
         if (!LINUX) return null;

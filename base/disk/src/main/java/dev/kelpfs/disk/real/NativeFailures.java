@@ -9,11 +9,15 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Maps error numbers of the kernel to exceptions. */
+/** Maps errno values to exceptions. */
 final class NativeFailures {
     private NativeFailures() {}
 
-    /** @param operation what failed, worded so that "operation path" reads well: "read at 17 of" */
+    /**
+     * Returns the exception for an errno.
+     *
+     * @param operation the failed operation, phrased to precede the path, such as "read at 17 of"
+     */
     static IOException of(Path path, String operation, int errno) {
         String name = path.toString();
         return switch (errno) {

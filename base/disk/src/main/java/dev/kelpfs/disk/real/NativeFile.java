@@ -19,25 +19,25 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file based on a descriptor of the kernel. The descriptor is closed only when no call uses it any more: the kernel
- * gives its number to the next file that is opened, and a late call would read or write that file.
+ * A file backed by a raw file descriptor. The descriptor is closed only after all calls using it have finished, because
+ * the kernel reuses its number and a late call could then read or write an unrelated file.
  */
 final class NativeFile implements DiskFile {
-    /** Of new files: what is in them is for the user of this process. */
+    /** Mode of new files: accessible only to the process's user. */
     private static final int MODE = 0600;
     private static final int CLOSED = Integer.MIN_VALUE;
 
-    /** How this JVM encodes file names; a name must mean the same file here and in {@code java.nio.file}. */
+    /** The JVM's file name encoding, so that a name refers to the same file here as in {@code java.nio.file}. */
     private static final Charset NAMES = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
 
     private final Path path;
     private final int fd;
     private final boolean writable;
     private final Supplier<NowaitReadSupport> readNowSupport;
-    /** Looked up at the first use: it costs a call to the file system, and most files are read once. */
+    /** Resolved lazily, because it costs a file system call and most files are read only once. */
     private volatile @Nullable NowaitReadSupport readNow;
 
-    /** Number of calls under way, plus {@link #CLOSED}. */
+    /** Number of calls in progress, combined with the {@link #CLOSED} bit. */
     private final AtomicInteger uses = new AtomicInteger();
 
     private NativeFile(Path path, int fd, boolean writable, Supplier<NowaitReadSupport> readNowSupport) {
@@ -47,7 +47,11 @@ final class NativeFile implements DiskFile {
         this.readNowSupport = readNowSupport;
     }
 
-    /** @param readNowSupport called at most a few times, on the thread that reads */
+    /**
+     * Opens a file.
+     *
+     * @param readNowSupport called at most a few times, on the reading thread
+     */
     static NativeFile open(Path path, Open mode, Supplier<NowaitReadSupport> readNowSupport) throws IOException {
         int flags = switch (mode) {
             case READ -> NativeCalls.O_RDONLY;
@@ -58,7 +62,7 @@ final class NativeFile implements DiskFile {
         return new NativeFile(path, descriptor(path, flags), mode != Open.READ, readNowSupport);
     }
 
-    /** Makes the names of a directory durable. */
+    /** Syncs a directory's entries to disk. */
     static void syncDirectory(Path directory) throws IOException {
         int fd = descriptor(directory, NativeCalls.O_RDONLY);
         NativeFile open = new NativeFile(directory, fd, false, () -> new NowaitReadSupport(false));
@@ -75,7 +79,7 @@ final class NativeFile implements DiskFile {
         byte[] name = path.toAbsolutePath().toString().getBytes(NAMES);
         ScratchMemory scratch = ScratchMemory.take();
         try (Arena arena = Arena.ofConfined()) {
-            MemorySegment text = arena.allocate(name.length + 1L); // zeros, so that the name ends with one
+            MemorySegment text = arena.allocate(name.length + 1L); // zero-filled, so the name is NUL-terminated
             MemorySegment.copy(name, 0, text, ValueLayout.JAVA_BYTE, 0, name.length);
             while (true) {
                 int fd = NativeCalls.open(scratch, text.address(), flags | NativeCalls.O_CLOEXEC, MODE);
@@ -207,7 +211,8 @@ final class NativeFile implements DiskFile {
         }
     }
 
-    // The kernel cannot read heap buffers, so small writes with one are copied to the carrier and written in one call.
+    // The kernel cannot read heap buffers, so small writes that include one are copied to the carrier and issued as one
+    // call.
     private static boolean fitsCarrier(ByteBuffer[] sources) {
         long total = 0;
         boolean heap = false;
@@ -292,7 +297,7 @@ final class NativeFile implements DiskFile {
         try {
             if (bytes <= 0 || NativeCalls.reserve(scratch, fd, bytes) >= 0) return;
             int error = scratch.error();
-            // Any other error means that this file system cannot reserve space, which is allowed.
+            // Any other error means that the file system does not support preallocation, which is fine.
             if (error == NativeCalls.ENOSPC || error == NativeCalls.EDQUOT || error == NativeCalls.EIO) {
                 throw NativeFailures.of(path, "reserve space for", error);
             }
@@ -327,7 +332,7 @@ final class NativeFile implements DiskFile {
 
     @Override
     public void close() throws IOException {
-        if (uses.getAndUpdate(calls -> calls | CLOSED) != 0) return; // closed already, or the last call under way will close it
+        if (uses.getAndUpdate(calls -> calls | CLOSED) != 0) return; // already closed, or the last call in progress will close it
         ScratchMemory scratch = ScratchMemory.take();
         try {
             releaseDescriptor(scratch);
@@ -337,13 +342,13 @@ final class NativeFile implements DiskFile {
     }
 
     private void releaseDescriptor(ScratchMemory scratch) throws IOException {
-        // Linux frees the descriptor whatever close returns; a second close could hit another file.
+        // Linux releases the descriptor even if close fails, so a retry could close another file.
         if (NativeCalls.close(scratch, fd) < 0 && scratch.error() != NativeCalls.EINTR) {
             throw NativeFailures.of(path, "close", scratch.error());
         }
     }
 
-    /** Starts a call: the descriptor stays open until {@link #end}. */
+    /** Begins a call, keeping the descriptor open until {@link #end}. */
     private ScratchMemory begin() throws ClosedChannelException {
         ScratchMemory scratch = ScratchMemory.take();
         int calls = uses.get();
@@ -375,7 +380,7 @@ final class NativeFile implements DiskFile {
     }
 
     private static void checkArguments(ByteBuffer target, long offset) {
-        if (target.isReadOnly()) throw new ReadOnlyBufferException(); // the kernel would ignore this and write into it
+        if (target.isReadOnly()) throw new ReadOnlyBufferException(); // the kernel would write to a read-only buffer regardless
         checkOffset(offset);
     }
 
@@ -383,7 +388,7 @@ final class NativeFile implements DiskFile {
         if (offset < 0) throw new IllegalArgumentException("negative offset " + offset);
     }
 
-    /** Address of the first remaining byte of a direct buffer. */
+    /** Returns the address of the first remaining byte of a direct buffer. */
     private static long address(ByteBuffer direct) {
         return MemorySegment.ofBuffer(direct).address();
     }

@@ -1,6 +1,6 @@
 package dev.kelpfs.disk.real;
 
-/** Whether one file system supports non-blocking reads: assumed until a read says that it does not. */
+/** Tracks whether a file system supports non-blocking reads. Support is assumed until a read proves otherwise. */
 final class NowaitReadSupport {
     private volatile boolean supported;
 
@@ -12,7 +12,7 @@ final class NowaitReadSupport {
         return supported;
     }
 
-    /** The file system does not support them; they are not tried again. */
+    /** Marks non-blocking reads as unsupported, so that they are not attempted again. */
     void refuse() {
         supported = false;
     }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** The permissions of files that the JDK creates, the same as those of {@link NativeFile}. */
+/** Permissions for files created through the JDK, matching those of {@link NativeFile}. */
 final class OwnerOnly {
     private static final FileAttribute<?>[] NONE = {};
     private static final FileAttribute<?>[] READ_AND_WRITE =
@@ -12,7 +12,7 @@ final class OwnerOnly {
 
     private OwnerOnly() {}
 
-    /** None where the file system does not know users. */
+    /** Returns the attributes for a new file, or none on non-POSIX file systems. */
     static FileAttribute<?>[] attributes(Path path) {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix") ? READ_AND_WRITE : NONE;
     }

@@ -30,31 +30,34 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The files of this machine. Immutable, except for the detected features of the file systems. Use one instance per process. */
+/** The local file system. Immutable, except for cached file system capabilities. Use one instance per process. */
 public final class RealDisk implements Disk {
-    /** Bits of a Unix file mode. */
+    /** Unix file mode bits. */
     private static final int FILE_TYPE = 0xf000;
     private static final int SOCKET = 0xc000;
 
     private final boolean nativeCalls;
-    /** By device number, so that a file system that refused non-blocking reads is not asked again. */
+    /** Keyed by device number, so that non-blocking reads are not retried on a file system that rejected them. */
     private final ConcurrentMap<Object, NowaitReadSupport> readNowByDevice = new ConcurrentHashMap<>();
 
     private RealDisk(boolean nativeCalls) {
         this.nativeCalls = nativeCalls;
     }
 
-    /** The best implementation for this machine: native calls on 64-bit Linux, channels elsewhere. */
+    /** Returns the best implementation for this platform: native calls on 64-bit Linux, channels elsewhere. */
     public static RealDisk create() {
         return new RealDisk(NativeCalls.available());
     }
 
-    /** A disk that uses channels only, as on machines without the native calls. It has no non-blocking reads. */
+    /**
+     * Returns a disk that uses only channels, as on platforms without native calls. It does not support non-blocking
+     * reads.
+     */
     public static RealDisk portable() {
         return new RealDisk(false);
     }
 
-    /** True if files are used through native calls. */
+    /** Returns whether files are accessed through native calls. */
     public boolean usesNativeCalls() {
         return nativeCalls;
     }
@@ -63,7 +66,7 @@ public final class RealDisk implements Disk {
     public DiskFile open(Path path, Open mode) throws IOException {
         if (!nativeCalls) return ChannelFile.open(path, mode);
         NativeFile file = NativeFile.open(path, mode, () -> readNowOf(path));
-        if (mode == Open.READ && Files.isDirectory(path)) { // the kernel opens directories for reading
+        if (mode == Open.READ && Files.isDirectory(path)) { // the kernel allows opening a directory for reading
             file.close();
             throw new FileSystemException(path.toString(), null, "is a directory, expected a file");
         }
@@ -86,7 +89,7 @@ public final class RealDisk implements Disk {
         return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
     }
 
-    /** Device and inode, where the system has them. */
+    /** Returns the device and inode, where available. */
     @Override
     public Optional<Object> identity(Path path) {
         try {
@@ -200,7 +203,7 @@ public final class RealDisk implements Disk {
     public void setPermissions(Path path, int mode) throws IOException {
         PosixFileAttributeView owners = Files.getFileAttributeView(path, PosixFileAttributeView.class);
         if (owners == null) return;
-        // The constants stand in the order of the bits, from the owner's read on.
+        // The enum constants are in bit order, starting with owner read.
         owners.setPermissions(Arrays.stream(PosixFilePermission.values()).filter(each -> (mode & 0400 >> each.ordinal()) != 0)
                 .collect(Collectors.toSet()));
     }

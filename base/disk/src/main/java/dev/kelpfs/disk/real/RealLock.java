@@ -15,14 +15,14 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A lock of the operating system on one file, which stays open. While the lock is held this process never opens the
- * file a second time, because closing any descriptor of a file releases the process's POSIX locks on it. So holders in
- * this process are found by the identity of the file, before it is opened.
+ * An OS lock on a file that is kept open. While the lock is held, this process must not open the file again, because
+ * closing any descriptor for a file releases all of the process's POSIX locks on it. In-process holders are therefore
+ * detected by file identity before the file is opened.
  */
 final class RealLock implements DiskLock {
     private static final int MAX_OWNER_BYTES = 4096;
 
-    /** The holder's text by the key of the file, for the whole process and all disk objects. */
+    /** Holder descriptions by file key, shared by all disk instances in the process. */
     private static final ConcurrentMap<Object, String> HELD_HERE = new ConcurrentHashMap<>();
 
     private final Object key;
@@ -34,7 +34,7 @@ final class RealLock implements DiskLock {
         this.file = file;
     }
 
-    // Synchronized: a caller that creates the file also closes it, which must not release the lock of another one.
+    // Synchronized because creating the file also closes it, which must not release another caller's lock.
     static synchronized RealLock take(Path path, String owner) throws IOException {
         Object key = keyOf(path);
         String holder = HELD_HERE.putIfAbsent(key, owner);
@@ -57,7 +57,7 @@ final class RealLock implements DiskLock {
         }
     }
 
-    /** The identity of a file, the same through all links to it. Creates the file if it is missing. */
+    /** Returns the file's identity, which is the same through every link to it. Creates the file if it is missing. */
     private static Object keyOf(Path path) throws IOException {
         try {
             Files.createFile(path, OwnerOnly.attributes(path));

@@ -9,21 +9,21 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Native memory that a system call needs in addition to the caller's buffer: the error number, the vector of ranges,
- * and space to copy heap buffers to. Used by one caller at a time, between {@link #take} and {@link #release}. A few
- * are kept in slots instead of in thread locals, because callers may be short-lived virtual threads.
+ * Native memory that a system call needs besides the caller's buffer: errno, the iovec, and a staging area for heap
+ * buffers. Owned by one caller between {@link #take} and {@link #release}. Instances are pooled in slots rather than
+ * thread locals, because callers may be short-lived virtual threads.
  */
 final class ScratchMemory {
-    /** Most ranges in one gathering write. */
+    /** Maximum number of ranges in a gathering write. */
     static final int MAX_RANGES = 64;
 
-    /** Most bytes of heap buffers that are copied for one call. */
+    /** Maximum number of heap bytes copied per call. */
     static final int CARRIER_BYTES = 64 * 1024;
 
     private static final int RANGE_BYTES = 2 * Long.BYTES;
     private static final int SLOTS = 64;
 
-    /** Slots to try, so that threads that hash to the same slot do not allocate and drop memory in each call. */
+    /** Number of slots to probe, so that threads hashing to the same slot do not allocate on every call. */
     private static final int PROBES = 4;
 
     private static final AtomicReferenceArray<@Nullable ScratchMemory> FREE = new AtomicReferenceArray<>(SLOTS);
@@ -55,10 +55,10 @@ final class ScratchMemory {
         for (int i = 0; i < PROBES; i++) {
             if (FREE.compareAndSet(slot + i & (SLOTS - 1), null, this)) return;
         }
-        // All slots are taken: the garbage collector frees this one.
+        // All slots are full; leave this instance to the garbage collector.
     }
 
-    /** Error number of the last failed call. */
+    /** Returns the errno of the last failed call. */
     int error() {
         return errno.get(ValueLayout.JAVA_INT, 0);
     }
@@ -72,7 +72,7 @@ final class ScratchMemory {
         return vectorAddress;
     }
 
-    /** The carrier buffer, cleared. */
+    /** Returns the cleared carrier buffer. */
     ByteBuffer carrier() {
         ByteBuffer buffer = carrier;
         if (buffer == null) {

@@ -23,7 +23,7 @@ import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** Without faults it fulfils the contract of a disk; with them it follows the plan. */
+/** Verifies that {@link FaultyDisk} meets the disk contract without faults, and follows the fault plan otherwise. */
 class FaultyDiskTest extends DiskContract {
     private static final Path FILE = Path.of("/file");
     private static final Path OTHER = Path.of("/other");
@@ -43,17 +43,17 @@ class FaultyDiskTest extends DiskContract {
         watched.createDirectories(Path.of("/directory"));
         try (DiskFile file = watched.open(FILE, Open.CREATE)) {
             file.write(new ByteBuffer[] {text("ab"), text("c")}, 0);
-            file.reserve(0); // asks for nothing
+            file.reserve(0); // A no-op.
             file.reserve(10);
             file.read(buffer(2, true), 0);
             file.readNow(buffer(3, true), 0);
             file.truncate(1);
             file.sync();
         }
-        watched.open(FILE, Open.CREATE).close(); // creates nothing
+        watched.open(FILE, Open.CREATE).close(); // The file already exists.
         watched.rename(FILE, OTHER);
         watched.syncDirectory(Path.of("/"));
-        watched.delete(FILE); // is missing
+        watched.delete(FILE); // The file no longer exists.
         watched.delete(OTHER);
         assertThat(met).containsExactly(
                 new DiskCall(1, Kind.CREATE, FILE, 0),
@@ -94,7 +94,7 @@ class FaultyDiskTest extends DiskContract {
                 armed[0] = false;
                 assertThat(faulty.afterProcessDeath().snapshot()).containsExactlyEntriesOf(before);
                 assertThat(faulty.hasCrashed()).isFalse();
-                file.write(text("x"), 0); // later calls work
+                file.write(text("x"), 0); // Later calls succeed.
                 assertThat(read(file, 0, 10, true)).isEqualTo("xontent");
             }
         }

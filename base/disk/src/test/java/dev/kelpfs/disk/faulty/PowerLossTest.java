@@ -25,7 +25,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Synced data survive a power loss; of the unsynced changes every allowed combination appears, and no other. */
+/**
+ * Verifies that synced data survives a power loss, and that unsynced changes survive in exactly the allowed
+ * combinations.
+ */
 class PowerLossTest {
     private static final Path ROOT = Path.of("/");
     private static final Path A = Path.of("/a");
@@ -68,13 +71,13 @@ class PowerLossTest {
         String[] left = {"-".repeat(4000), "-".repeat(3992)};
         assertThat(remainders(disk)).contains(
                 "a=" + left[0] + "x".repeat(200) + left[1],
-                "a=" + left[0] + "-".repeat(96) + "x".repeat(104) + left[1], // the second without the first
+                "a=" + left[0] + "-".repeat(96) + "x".repeat(104) + left[1], // The second page without the first.
                 "a=" + left[0] + "-".repeat(200) + left[1]);
     }
 
     @Test
     void anySubsetOfThePagesOfAWriteMayArrive() throws IOException {
-        // Four pages: the last byte of one, two whole ones, and a byte of the next.
+        // Four pages: the last byte of one, two full pages, and the first byte of the next.
         int[] bounds = {4095, 4096, 8192, 12_288, 12_289};
         for (String before : new String[] {"-".repeat(20_000), ""}) {
             FaultyDisk disk = holding(A, before);
@@ -90,13 +93,14 @@ class PowerLossTest {
                     content.replace(bounds[page], bounds[page + 1], "x".repeat(bounds[page + 1] - bounds[page]));
                 }
                 legal.add("a=" + content);
-                content.setLength(Math.max(content.length(), bounds[4])); // the length is stored apart from the content
+                content.setLength(Math.max(content.length(), bounds[4])); // The length is persisted separately from the content.
                 legal.add("a=" + content);
             }
             Set<String> left = remainders(disk);
             assertThat(left.containsAll(legal)).as("%d bytes before", before.length()).isTrue();
             left.removeAll(legal);
-            // Either nothing of it, or zeros in its place; the three tear positions are ends of pages here.
+            // The write is either lost entirely or replaced by zeros; here, all three tear positions fall on page
+            // boundaries.
             assertThat(left).hasSize(before.isEmpty() ? 2 : 1);
         }
     }
@@ -272,7 +276,7 @@ class PowerLossTest {
             assertThatThrownBy(file::sync).isInstanceOf(DeviceErrorException.class);
             failing[0] = false;
             file.write(text("3"), 2);
-            file.sync(); // reports success
+            file.sync(); // Reports success.
         }
         assertThat(remainders(disk)).containsExactlyInAnyOrder("a=1\0" + "3", "a=123");
         assertThat(render(disk.afterProcessDeath())).isEqualTo("a=123");
@@ -285,7 +289,7 @@ class PowerLossTest {
             file.write(text("1"), 0);
         }
         FaultyDisk next = new FaultyDisk(disk.afterProcessDeath(), FaultPlan.NONE);
-        assertThat(remainders(next)).containsExactly("a=1"); // the initial content is durable
+        assertThat(remainders(next)).containsExactly("a=1"); // The initial content is durable.
     }
 
     @Test
@@ -302,7 +306,8 @@ class PowerLossTest {
     }
 
     /**
-     * Whatever the calls are, each byte after a power loss is the synced one, one written later, or the zero of a gap.
+     * For any sequence of calls, each byte after a power loss is the synced value, a value written later, or a zero
+     * from a gap.
      */
     @Test
     void eachByteComesFromSomewhere() throws IOException {
@@ -324,9 +329,9 @@ class PowerLossTest {
     }
 
     /**
-     * Makes random calls on the file A.
+     * Performs random calls on file A.
      *
-     * @return for each position the bytes that are allowed there after a power loss now
+     * @return for each offset, the values allowed there if power is lost now
      */
     private static List<Set<Integer>> play(FaultyDisk disk, SplittableRandom random, int calls) throws IOException {
         List<Set<Integer>> legal = new ArrayList<>();
@@ -360,7 +365,7 @@ class PowerLossTest {
                         now = Arrays.copyOf(now, Math.max(now.length, end));
                         System.arraycopy(bytes, 0, now, offset, bytes.length);
                         for (int at = 0; at < end; at++) {
-                            // Below the end of a write there may be a gap wherever no durable byte was.
+                            // Before the end of a write, any offset without a durable byte may become a gap.
                             if (legal.get(at).contains(ABSENT) || mayBeGap.get(at)) legal.get(at).add(0);
                             if (at >= offset) legal.get(at).add((int) bytes[at - offset]);
                         }
@@ -390,7 +395,7 @@ class PowerLossTest {
         return found;
     }
 
-    /** All files as "name=content name=content". */
+    /** Formats all files as "name=content name=content". */
     private static String render(MemoryDisk disk) {
         Map<String, String> files = new TreeMap<>();
         disk.snapshot().forEach((path, bytes) ->

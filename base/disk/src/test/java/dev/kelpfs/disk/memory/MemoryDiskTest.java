@@ -36,7 +36,7 @@ class MemoryDiskTest extends DiskContract {
                     .isInstanceOf(DiskFullException.class).hasMessageContaining("/file");
             assertThat(content(small, FILE)).isEqualTo("abcdef");
             assertThat(small.space(FILE).freeBytes()).isZero();
-            file.write(text("ABCDEF"), 0); // overwriting needs no space
+            file.write(text("ABCDEF"), 0); // Overwriting needs no extra space.
             assertThatThrownBy(() -> file.write(text("xyz"), 5)).isInstanceOf(DiskFullException.class);
             assertThat(content(small, FILE)).isEqualTo("ABCDEx");
             assertThatThrownBy(() -> file.write(text("x"), Long.MAX_VALUE)).isInstanceOf(DiskFullException.class);
@@ -58,11 +58,11 @@ class MemoryDiskTest extends DiskContract {
             assertThatThrownBy(() -> file.reserve(11)).isInstanceOf(DiskFullException.class).hasMessageContaining("/file");
             assertThat(small.space(FILE).freeBytes()).as("a failed reservation holds no space").isEqualTo(8);
             file.reserve(7);
-            file.reserve(5); // less than there is already
+            file.reserve(5); // Less than is already reserved.
             assertThat(small.space(FILE).freeBytes()).isEqualTo(3);
             assertThatThrownBy(() -> other.write(text("1234"), 0)).isInstanceOf(DiskFullException.class);
             assertThat(content(small, OTHER)).isEqualTo("123");
-            file.write(text("cdefg"), 2); // the space is reserved
+            file.write(text("cdefg"), 2); // Fits in the reserved space.
             assertThat(content(small, FILE)).isEqualTo("abcdefg");
             assertThatThrownBy(() -> file.write(text("h"), 7)).isInstanceOf(DiskFullException.class);
             other.truncate(1);
@@ -72,7 +72,7 @@ class MemoryDiskTest extends DiskContract {
             file.reserve(9);
             small.delete(FILE);
             assertThat(small.space(OTHER).freeBytes()).isEqualTo(9);
-            file.reserve(100); // a removed file takes no space
+            file.reserve(100); // A deleted file uses no space.
             file.write(text("more than fits on the disk"), 0);
             assertThat(small.space(OTHER).freeBytes()).isEqualTo(9);
         }

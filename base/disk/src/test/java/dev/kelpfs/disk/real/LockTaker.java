@@ -4,7 +4,7 @@ import dev.kelpfs.disk.LockHeldException;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A separate program that takes the lock named in its arguments and holds it until it is killed. */
+/** A separate process that acquires the lock named in its arguments and holds it until killed. */
 final class LockTaker {
     static final int REFUSED = 3;
 

@@ -65,7 +65,7 @@ class NativeDiskTest extends RealDiskContract {
         byte[] content = new Seed(7).bytes(10 * PAGE_BYTES + 17);
         Files.write(root.resolve("file"), content);
         try (DiskFile file = disk.open(root.resolve("file"), Open.READ)) {
-            all(file); // now the content is in memory
+            all(file); // The content is now in the page cache.
             ByteBuffer target = buffer(content.length + 100, true);
             target.position(3);
             assertThat(file.readNow(target, 0)).isEqualTo(content.length);
@@ -104,13 +104,13 @@ class NativeDiskTest extends RealDiskContract {
         if (SUPPORTED.contains(Files.getFileStore(root).type())) assertThat(blocked).isPositive();
     }
 
-    /** If one file system refuses non-blocking reads, they must still be tried on others. */
+    /** If one file system rejects non-blocking reads, they must still be attempted on others. */
     @Test
     void readNowIsLearntByFileSystem() throws IOException {
         assumeTrue(
                 SUPPORTED.contains(Files.getFileStore(root).type()),
                 "non-blocking reads are tested on " + SUPPORTED + ", but the temporary directory is on " + Files.getFileStore(root).type());
-        Path without = Path.of("/proc/self/status"); // generated when it is read
+        Path without = Path.of("/proc/self/status"); // Generated on each read.
         assumeTrue(Files.isReadable(without), "needs " + without);
         store("file", "content");
         try (DiskFile refusing = disk.open(without, Open.READ); DiskFile file = disk.open(root.resolve("file"), Open.READ)) {

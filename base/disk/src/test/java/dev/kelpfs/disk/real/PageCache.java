@@ -8,7 +8,7 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 
-/** Makes Linux drop a file from its page cache. */
+/** Evicts files from the Linux page cache. */
 final class PageCache {
     private static final int POSIX_FADV_DONTNEED = 4;
     private static final MethodHandle OPEN = handle("open", FunctionDescriptor.of(
@@ -20,7 +20,7 @@ final class PageCache {
 
     private PageCache() {}
 
-    /** Only synced pages can be dropped. */
+    /** Evicts a file. Only synced pages can be evicted. */
     static void drop(Path path) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment name = arena.allocateFrom(path.toString());

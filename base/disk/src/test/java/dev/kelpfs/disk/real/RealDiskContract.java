@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Contract tests of the real disk beyond {@link DiskContract}, for native calls and for channels. */
+/** Contract tests that extend {@link DiskContract} for real disks, run with both native calls and channels. */
 abstract class RealDiskContract extends DiskContract {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
@@ -130,7 +130,7 @@ abstract class RealDiskContract extends DiskContract {
         store("file", "content");
         disk.createDirectories(root.resolve("directory"));
         DiskFile open = disk.open(root.resolve("file"), Open.READ);
-        assertThat(openBelowRoot()).containsExactly(root.resolve("file").toString()); // proves that open files are counted
+        assertThat(openBelowRoot()).containsExactly(root.resolve("file").toString()); // Proves that open files are detected.
         open.close();
         for (int i = 0; i < 50; i++) {
             store("file", "content");
@@ -153,8 +153,8 @@ abstract class RealDiskContract extends DiskContract {
     }
 
     /**
-     * The kernel gives the descriptor number of a closed file to the next one that is opened. A thread that still uses
-     * the closed file must never reach the new one.
+     * The kernel reuses the descriptor number of a closed file for the next file opened. A thread that still uses the
+     * closed file must never reach the new one.
      */
     @Test
     void aClosedFileNeverReachesAnotherOne() throws Exception {
@@ -192,7 +192,7 @@ abstract class RealDiskContract extends DiskContract {
     void aLockIsSeenByOtherProcesses() throws Exception {
         Path lock = root.resolve("lock");
         try (DiskLock held = disk.lock(lock, "this process")) {
-            // A refused attempt must not release the lock.
+            // A rejected attempt must not release the lock.
             assertThatThrownBy(() -> disk.lock(lock, "second")).isInstanceOf(LockHeldException.class);
             try (ManagedProcess second = taker(lock)) {
                 second.awaitLine(Pattern.compile("held by this process"), LIMIT);
@@ -260,7 +260,7 @@ abstract class RealDiskContract extends DiskContract {
 
     @Test
     void aFailingDeviceIsTold() throws IOException {
-        Path unmapped = Path.of("/proc/self/mem"); // where page 0 cannot be read
+        Path unmapped = Path.of("/proc/self/mem"); // Reading page 0 fails.
         assumeTrue(Files.isReadable(unmapped), "needs " + unmapped);
         try (DiskFile file = disk.open(unmapped, Open.READ)) {
             assertThatThrownBy(() -> file.read(buffer(10, true), 0))
@@ -278,7 +278,7 @@ abstract class RealDiskContract extends DiskContract {
         }
     }
 
-    /** Targets of this process's descriptors that lie below the root. */
+    /** Returns the paths under the root that this process has open. */
     private List<String> openBelowRoot() throws IOException {
         try (Stream<Path> descriptors = Files.list(DESCRIPTORS)) {
             return descriptors.map(RealDiskContract::target).filter(target -> target.startsWith(root.toString())).toList();

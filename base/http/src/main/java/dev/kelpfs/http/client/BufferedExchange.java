@@ -8,7 +8,7 @@ import io.netty.handler.codec.http.HttpResponse;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
-/** An exchange that collects its whole answer, which must be short. */
+/** An exchange that buffers its entire response, which must be small. */
 final class BufferedExchange extends PeerExchange {
     static final int MAX_BYTES = 64 << 10;
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** All peers of one event loop. Confined to that loop, but for the constructor and {@link #run}. */
+/** The peers of one event loop. Confined to that loop, except for the constructor and {@link #run}. */
 final class EventLoopPeers {
     private static final int TIDY_MILLIS = 250;
 
@@ -28,8 +28,10 @@ final class EventLoopPeers {
     private boolean closed;
 
     /**
-     * @param protocol of messages
-     * @param tls empty for plain text
+     * Creates the state for one loop.
+     *
+     * @param protocol the name of the message protocol
+     * @param tls the TLS layer, or empty for plaintext
      */
     EventLoopPeers(EventLoop loop, HttpRuntime runtime, Ticker ticker, String protocol, Optional<TlsLayer> tls) {
         this.tls = tls;
@@ -43,7 +45,10 @@ final class EventLoopPeers {
         return loop.inEventLoop();
     }
 
-    /** Runs a task on the loop; throws {@link java.util.concurrent.RejectedExecutionException} if the loop has ended. */
+    /**
+     * Runs a task on the loop. Throws {@link java.util.concurrent.RejectedExecutionException} if the loop has
+     * terminated.
+     */
     void run(Runnable task) {
         if (loop.inEventLoop()) task.run();
         else loop.execute(task);
@@ -63,7 +68,11 @@ final class EventLoopPeers {
         return new PeerConnector(loop, runtime, ticker, peer, tls);
     }
 
-    /** Sends a message if that is possible at once. @return whether it was sent */
+    /**
+     * Sends a message if it can be sent immediately.
+     *
+     * @return whether it was sent
+     */
     boolean sendMessage(String peer, Consumer<ByteBuf> message, Duration timeout, PeerResponseCallback then) {
         if (closed) return false;
         PeerMessages known = messages.get(peer);

@@ -12,9 +12,9 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 
 /**
- * Asks a peer over a new connection whether it supports messages, by an {@code OPTIONS} request with an {@code Upgrade}
- * header: a server that does not know the protocol answers it as any other and changes nothing. Confined to its event
- * loop.
+ * Negotiates the message protocol on a new connection, using an {@code OPTIONS} request with an {@code Upgrade} header.
+ * A server that does not support the protocol treats it as an ordinary request with no side effects. Confined to its
+ * event loop.
  */
 final class MessageUpgrade extends ChannelInboundHandlerAdapter {
     private static final int SWITCHING = 101;
@@ -25,14 +25,18 @@ final class MessageUpgrade extends ChannelInboundHandlerAdapter {
     private boolean agreed;
     private boolean ended;
 
-    /** @param messageChannel takes over the connection if the peer agrees */
+    /**
+     * Creates the handler.
+     *
+     * @param messageChannel takes over the connection if the peer accepts the upgrade
+     */
     MessageUpgrade(String protocol, PeerMessageChannel messageChannel, PeerMessages peerMessages) {
         this.protocol = protocol;
         this.messageChannel = messageChannel;
         this.peerMessages = peerMessages;
     }
 
-    /** Sends the request. */
+    /** Sends the upgrade request. */
     void begin(Channel channel, String peer) {
         channel.pipeline().addLast(this);
         channel.writeAndFlush(ByteBufUtil.writeAscii(channel.alloc(), "OPTIONS / HTTP/1.1\r\nHost: " + peer
@@ -49,7 +53,7 @@ final class MessageUpgrade extends ChannelInboundHandlerAdapter {
         }
         boolean last = message instanceof LastHttpContent;
         ReferenceCountUtil.release(message);
-        // A 101 counts only after the decoder has read all of it.
+        // A 101 only takes effect once the decoder has read all of it.
         if (ended || (agreed && !last)) return;
         ended = true;
         if (agreed) {

@@ -18,9 +18,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * An HTTP client for other servers that reuses connections. Each event loop has at most 64 connections to a peer; up to
- * 1024 more exchanges wait, further ones fail at once. If the peer closed a reused connection just before the request,
- * the request is sent once more; otherwise every request is sent once. Safe for all threads.
+ * An HTTP client for server-to-server requests, with connection pooling. Each event loop opens at most 64 connections
+ * per peer and queues up to 1024 further exchanges; beyond that, requests fail immediately. A request is retried once
+ * if the peer had just closed the reused connection, and is otherwise never retried. Thread-safe.
  */
 public final class PeerClient implements AutoCloseable {
     private static final int CLOSE_SECONDS = 2;
@@ -30,10 +30,10 @@ public final class PeerClient implements AutoCloseable {
     private final PeerHttpSettings outgoing;
 
     /**
-     * Uses the event loops of {@code runtime}; nothing is connected yet.
+     * Creates a client on the event loops of {@code runtime}, without connecting yet.
      *
-     * @param protocol of the messages that {@link #sendMessage} sends, as an {@code Upgrade} header names it
-     * @param outgoing settings for plain text or TLS
+     * @param protocol the {@code Upgrade} token of the protocol used by {@link #sendMessage}
+     * @param outgoing plaintext or TLS settings
      */
     public PeerClient(HttpRuntime runtime, Ticker ticker, String protocol, PeerHttpSettings outgoing) {
         this.outgoing = outgoing;
@@ -41,30 +41,31 @@ public final class PeerClient implements AutoCloseable {
         for (EventExecutor loop : runtime.loops()) loops.add(new EventLoopPeers((EventLoop) loop, runtime, ticker, protocol, tls));
     }
 
-    /** The start of the URLs that this client can reach: {@code http://} or {@code https://}. */
+    /** Returns the URL scheme that this client uses: {@code http://} or {@code https://}. */
     public String scheme() {
         return outgoing.scheme();
     }
 
     /**
-     * Sends a request and collects the whole answer, at most 64 KiB. On an event loop the exchange stays on that loop.
+     * Sends a request and buffers the entire response, up to 64 KiB. When called on an event loop, the exchange stays
+     * on that loop.
      *
-     * @param then called with the outcome, once, on an event loop; must not block. After that call the buffers of the
-     *     request are not used any more
+     * @param then called once with the outcome, on an event loop; must not block. The request's buffers are no longer
+     *     used after this call
      */
     public void send(PeerRequest request, Consumer<PeerOutcome> then) {
         start(new BufferedExchange(request, then));
     }
 
     /**
-     * Sends a short message to a peer. Each event loop has one connection for messages to a peer; those sent in one
-     * turn of the loop go out with one system call. At most 1024 wait for their answers.
+     * Sends a short message to a peer. Each event loop has one message connection per peer, and messages sent in the
+     * same loop iteration are batched into one system call. At most 1024 may be outstanding.
      *
-     * @param message appends the message to the buffer, before this returns; at most
+     * @param message appends the message to the buffer before this method returns; at most
      *     {@link dev.kelpfs.http.MessageChannel#MAX_BYTES}
-     * @param timeout how long to wait for the answer
-     * @return false if nothing was sent, so that the caller must send a request instead: the peer does not support
-     *     messages or has not confirmed yet that it does, it is behind, or the calling thread is no event loop
+     * @param timeout how long to wait for the response
+     * @return false if nothing was sent and the caller must fall back to an HTTP request: the peer does not support
+     *     messages or has not yet confirmed support, the peer is backlogged, or the calling thread is not an event loop
      */
     public boolean sendMessage(String peer, Consumer<ByteBuf> message, Duration timeout, PeerResponseCallback then) {
         for (EventLoopPeers loop : loops) {
@@ -74,9 +75,10 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * Sends a request and waits for the head of the answer. For virtual threads. The caller closes the answer.
+     * Sends a request and blocks until the response head arrives. Intended for virtual threads. The caller must close
+     * the response.
      *
-     * @throws PeerException if there was no answer; the message names the peer
+     * @throws PeerException if there was no response; the message names the peer
      */
     public PeerResponse open(PeerRequest request) throws PeerException, InterruptedException {
         StreamedExchange exchange = new StreamedExchange(request);
@@ -100,7 +102,10 @@ public final class PeerClient implements AutoCloseable {
         return loops.get(Math.floorMod(turn.getAndIncrement(), loops.size()));
     }
 
-    /** Fails all running exchanges and closes all connections; waits until that is done. Not for event loops. */
+    /**
+     * Fails all in-flight exchanges, closes all connections, and waits for completion. Must not be called on an event
+     * loop.
+     */
     @Override
     public void close() {
         CountDownLatch closed = new CountDownLatch(loops.size());

@@ -20,9 +20,14 @@ import java.util.List;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** One connection to one peer, with at most one exchange on it. Confined to its event loop, but for {@link #onLoop}. */
+/**
+ * A connection to one peer, carrying at most one exchange at a time. Confined to its event loop, except for
+ * {@link #onLoop}.
+ */
 final class PeerConnection extends ChannelInboundHandlerAdapter {
-    /** Maximum bytes of a body per write. TLS encrypts them all at once and keeps them in memory until the peer takes them. */
+    /**
+     * Maximum body bytes per write. TLS encrypts a whole write at once and holds it in memory until the peer reads it.
+     */
     private static final int WRITTEN_BYTES = 256 << 10;
 
     private final PeerPool pool;
@@ -30,10 +35,10 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private final Ticker ticker;
 
     private @Nullable PeerExchange exchange;
-    /** Index of the next piece of the request's body to write, and the position in it. */
+    /** Index of the next request body piece to write, and the position within it. */
     private int nextPiece;
     private int nextByte;
-    /** Completes when the written part of the request is sent. */
+    /** Completes when the part of the request written so far has been sent. */
     private @Nullable ChannelFuture sent;
     private boolean answering;
     private boolean skipping;
@@ -49,7 +54,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         this.movedAtNanos = ticker.nanos();
     }
 
-    /** Called when the connection can be used. */
+    /** Called when the connection is ready for use. */
     void ready() {
         if (channel.isActive()) pool.connectionFree(this);
         else pool.connectionClosed(this);
@@ -59,7 +64,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         return channel.isActive();
     }
 
-    /** Runs a task on the event loop of this connection; for any thread. */
+    /** Runs a task on this connection's event loop. Thread-safe. */
     void onLoop(Runnable task) {
         if (channel.eventLoop().inEventLoop()) task.run();
         else if (!channel.eventLoop().isShuttingDown()) channel.eventLoop().execute(task);
@@ -78,7 +83,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         writeOn(request.body());
     }
 
-    /** Writes as much of the body as the connection accepts now; all of it if it is small. */
+    /** Writes as much of the body as the connection currently accepts, which is all of it for a small body. */
     private void writeOn(List<ByteBuf> body) {
         ChannelFuture last = null;
         for (int room = WRITTEN_BYTES; room > 0 && nextPiece < body.size() && channel.isWritable(); ) {
@@ -93,14 +98,14 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             }
         }
         channel.flush();
-        // Data that went into the socket at once needs no future.
+        // No future is needed if the data was written to the socket immediately.
         sent = last != null && !last.isDone() ? last : null;
         pendingBytes = pending();
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        // Not at once: this may be called from within a write, and other connections must get their turn.
+        // Deferred, because this may be called from within a write, and other connections must not be starved.
         if (channel.isWritable() && hasMore()) channel.eventLoop().execute(this::continueWriting);
         context.fireChannelWritabilityChanged();
     }
@@ -120,19 +125,19 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         channel.config().setAutoRead(wanted);
     }
 
-    /** Continues to read, when the reader of this exchange has room again. */
+    /** Resumes reading once the exchange's reader has buffer space again. */
     void readingFor(PeerExchange reader) {
         if (exchange != reader) return;
         movedAtNanos = ticker.nanos();
         reading(true);
     }
 
-    /** Closes the connection if this exchange, whose rest is not needed, is still on it. */
+    /** Closes the connection if it is still carrying the abandoned exchange. */
     void abandon(PeerExchange abandoned) {
         if (exchange == abandoned) finish(false);
     }
 
-    /** Checks the timeouts: fails an exchange that has waited too long, closes an idle connection. */
+    /** Checks the timeouts, failing a stalled exchange or closing an idle connection. */
     void checkTimeouts(Duration idleLife) {
         PeerExchange running = exchange;
         if (running == null) {
@@ -213,7 +218,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         boolean reusable = complete && keepAlive && !hasMore() && (sent == null || sent.isDone());
         if (!reusable) {
             exchange = null;
-            // Closing releases the request's buffers, as the end of the exchange promises.
+            // Closing releases the request's buffers, which must happen before the exchange ends.
             channel.close();
             if (complete && done != null) done.end();
             return;

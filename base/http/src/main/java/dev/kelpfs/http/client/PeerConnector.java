@@ -25,8 +25,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Makes connections from one event loop to one peer. A virtual thread resolves names, never the loop; all addresses of
- * a name are tried in turn.
+ * Opens connections from one event loop to one peer. Host names are resolved on a virtual thread, never on the loop,
+ * and each resolved address is tried in turn.
  */
 final class PeerConnector {
     private static final int CONNECT_MILLIS = 5_000;
@@ -41,8 +41,10 @@ final class PeerConnector {
     private final Optional<TlsLayer> tls;
 
     /**
+     * Creates a connector.
+     *
      * @param peer {@code host:port}
-     * @param tls empty for plain text
+     * @param tls the TLS layer, or empty for plaintext
      */
     PeerConnector(EventLoop loop, HttpRuntime runtime, Ticker ticker, String peer, Optional<TlsLayer> tls) {
         this.tls = tls;
@@ -57,8 +59,8 @@ final class PeerConnector {
     }
 
     /**
-     * Connects, then calls one of the two callbacks on the loop. The connection decodes HTTP answers; the caller adds
-     * the handler for them.
+     * Connects, then invokes one of the two callbacks on the loop. The connection decodes HTTP responses; the caller
+     * adds a handler for them.
      */
     void connect(Consumer<Channel> made, BiConsumer<PeerFailure, String> refused) {
         int colon = peer.lastIndexOf(':');
@@ -88,7 +90,7 @@ final class PeerConnector {
                     else connect(found, 0, made, refused);
                 });
             } catch (RejectedExecutionException stopping) {
-                // The event loop has ended, so there are no waiting callers.
+                // The event loop has terminated, so no caller is waiting.
             }
         });
     }

@@ -2,7 +2,7 @@ package dev.kelpfs.http.client;
 
 import java.io.IOException;
 
-/** A peer gave no answer, or its answer broke off. The message names the peer. */
+/** Thrown when a peer does not respond, or its response is truncated. The message names the peer. */
 public final class PeerException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -4,13 +4,13 @@ import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpResponse;
 
 /**
- * One exchange: its request and the receiver of the answer. All methods are called on the event loop of the connection.
- * Exactly one of {@link #end} and {@link #fail} is called, once; after that the buffers of the request are not used any
- * more.
+ * A client exchange: the request and the consumer of its response. All methods are called on the connection's event
+ * loop. Exactly one of {@link #end} and {@link #fail} is called, exactly once, after which the request's buffers are no
+ * longer used.
  */
 abstract class PeerExchange {
     private final PeerRequest request;
-    /** True after a first attempt on a connection that turned out to be closed. */
+    /** Set after a first attempt on a connection that turned out to be closed. */
     private boolean repeated;
 
     PeerExchange(PeerRequest request) {
@@ -21,7 +21,7 @@ abstract class PeerExchange {
         return request;
     }
 
-    /** Whether the exchange may be repeated; true at the first call only. */
+    /** Claims the single allowed retry; returns true only on the first call. */
     final boolean takeRepeat() {
         boolean first = !repeated;
         repeated = true;
@@ -33,13 +33,16 @@ abstract class PeerExchange {
     abstract void head(HttpResponse head);
 
     /**
-     * Takes a piece of the body and owns it from now on.
+     * Accepts a piece of the response body and takes ownership of it.
      *
-     * @return why the exchange must be aborted; empty to continue
+     * @return the reason to abort the exchange, or the empty string to continue
      */
     abstract String content(ByteBuf piece);
 
-    /** Whether the reader is behind, so that the peer must wait and is not to blame for the silence. */
+    /**
+     * Returns whether the reader is applying backpressure, in which case the peer's silence does not count toward the
+     * timeout.
+     */
     abstract boolean isReaderBehind();
 
     abstract void end();

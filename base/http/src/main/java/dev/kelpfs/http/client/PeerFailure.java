@@ -2,12 +2,12 @@ package dev.kelpfs.http.client;
 
 /** Ways in which an exchange with a peer fails. */
 public enum PeerFailure {
-    /** No connection could be made, so the peer knows nothing of the request. */
+    /** The connection could not be established, so the peer never saw the request. */
     REFUSED,
-    /** No byte moved for the time that the request allows. */
+    /** No progress was made within the request's timeout. */
     TIMEOUT,
-    /** The connection broke, or the answer was malformed. */
+    /** The connection was lost, or the response was malformed. */
     BROKEN,
-    /** Too many exchanges with this peer are running; nothing was sent. */
+    /** Too many exchanges with this peer are in flight; nothing was sent. */
     BUSY
 }

@@ -9,15 +9,19 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Handles the TLS handshake of a new connection. No other handler listens during that time, so this one takes the
- * errors, which Netty would otherwise log as unhandled. Confined to one event loop.
+ * Handles the TLS handshake of a new connection. No other handler is installed at that point, so this one absorbs
+ * errors that Netty would otherwise log as unhandled. Confined to one event loop.
  */
 final class PeerHandshake extends ChannelInboundHandlerAdapter {
     private static final int TIMEOUT_MILLIS = 5_000;
 
     private PeerHandshake() {}
 
-    /** Prepares a connection that is not made yet. @param peer {@code host:port} */
+    /**
+     * Adds TLS to a channel that is not connected yet.
+     *
+     * @param peer {@code host:port}
+     */
     static void begin(Channel channel, TlsLayer tls, String peer) {
         int colon = peer.lastIndexOf(':');
         String host = peer.substring(0, colon);
@@ -26,7 +30,7 @@ final class PeerHandshake extends ChannelInboundHandlerAdapter {
         tls.connect(channel, bracketed ? host.substring(1, host.length() - 1) : host, port).setHandshakeTimeoutMillis(TIMEOUT_MILLIS);
     }
 
-    /** Calls one of the two callbacks on the loop when the handshake has ended. */
+    /** Invokes one of the two callbacks on the loop when the handshake completes. */
     static void await(Channel channel, String peer, Consumer<Channel> made, BiConsumer<PeerFailure, String> refused) {
         PeerHandshake silence = new PeerHandshake();
         channel.pipeline().addLast(silence);
@@ -43,7 +47,7 @@ final class PeerHandshake extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        // The result of the handshake reports the same error.
+        // The handshake future reports the same error.
         context.close();
     }
 }

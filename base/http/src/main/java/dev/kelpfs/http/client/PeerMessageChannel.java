@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The client side of a connection that carries messages. Confined to its event loop. */
+/** The client side of a message connection. Confined to its event loop. */
 final class PeerMessageChannel extends MessageChannel {
     private static final int MAX_UNANSWERED = 1024;
 
@@ -24,7 +24,11 @@ final class PeerMessageChannel extends MessageChannel {
 
     private record Waiting(PeerResponseCallback then, long sinceNanos, Duration timeout) {}
 
-    /** @param onClosed called when the connection is closed, before the waiting callbacks are */
+    /**
+     * Creates the channel.
+     *
+     * @param onClosed called when the connection closes, before the pending callbacks
+     */
     PeerMessageChannel(String peer, Ticker ticker, Runnable onClosed) {
         this.peer = peer;
         this.ticker = ticker;
@@ -32,7 +36,11 @@ final class PeerMessageChannel extends MessageChannel {
         this.usedAtNanos = ticker.nanos();
     }
 
-    /** Sends a message if the peer keeps up. @return whether it was sent */
+    /**
+     * Sends a message unless the peer is backlogged.
+     *
+     * @return whether it was sent
+     */
     boolean sendMessage(Consumer<ByteBuf> message, Duration timeout, PeerResponseCallback then) {
         if (stalled || unanswered.size() >= MAX_UNANSWERED || !channel().isActive() || !channel().isWritable()) return false;
         int id = ++lastId;
@@ -45,11 +53,11 @@ final class PeerMessageChannel extends MessageChannel {
     @Override
     protected void received(int id, ByteBuf content) {
         Waiting waiting = unanswered.remove(id);
-        // An answer that comes after the timeout is dropped.
+        // Responses that arrive after the timeout are dropped.
         if (waiting != null) waiting.then.responded(content);
     }
 
-    /** Checks the timeouts: fails messages that have waited too long, closes an idle connection. */
+    /** Checks the timeouts, failing overdue messages or closing an idle connection. */
     void checkTimeouts(Duration idleLife) {
         if (unanswered.isEmpty()) {
             if (stalled || ticker.since(usedAtNanos).compareTo(idleLife) > 0) channel().close();
@@ -62,7 +70,7 @@ final class PeerMessageChannel extends MessageChannel {
             if (over) late.add(waiting);
             return over;
         });
-        // Later messages have time left, but no new ones may join them.
+        // Later messages may still complete in time, but no new ones are accepted.
         if (!late.isEmpty()) stalled = true;
         for (Waiting waiting : late) {
             waiting.then.failed(PeerFailure.TIMEOUT,

@@ -9,17 +9,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends messages from one event loop to one peer, over one connection that is opened for the first message. A peer that
- * does not support messages is asked again after a minute, because it may have been replaced by one that does. Confined
- * to the loop.
+ * Sends messages from one event loop to one peer over a single, lazily opened connection. A peer that does not support
+ * messages is probed again after a minute, in case it has been replaced by one that does. Confined to the event loop.
  */
 final class PeerMessages {
     private static final Duration NEXT_TRY = Duration.ofSeconds(1);
     private static final Duration NEXT_QUESTION = Duration.ofMinutes(1);
     private static final Duration OPENING_TIMEOUT = Duration.ofSeconds(5);
-    /** Idle connections are closed after this time; shorter than the idle timeout of any server. */
+    /** Idle timeout for connections; shorter than any server's idle timeout. */
     private static final Duration IDLE_LIFE = Duration.ofSeconds(20);
-    /** Bounds the bytes of messages that wait because the peer does not read. */
+    /** Bounds the bytes of messages that queue up while the peer is not reading. */
     private static final WriteBufferWaterMark UNSENT_BYTES = new WriteBufferWaterMark(512 << 10, 1 << 20);
 
     private final PeerConnector connector;
@@ -30,7 +29,7 @@ final class PeerMessages {
     private @Nullable Channel upgrading;
     private boolean opening;
     private boolean closed;
-    /** Start and length of the pause before the next attempt to connect. */
+    /** Start time and duration of the backoff before the next connection attempt. */
     private long pauseStartNanos;
     private Duration retryDelay = Duration.ZERO;
 
@@ -41,7 +40,11 @@ final class PeerMessages {
         this.ticker = connector.ticker();
     }
 
-    /** Sends a message if that is possible at once. @return whether it was sent */
+    /**
+     * Sends a message if it can be sent immediately.
+     *
+     * @return whether it was sent
+     */
     boolean sendMessage(Consumer<ByteBuf> message, Duration timeout, PeerResponseCallback then) {
         if (messageChannel != null) return messageChannel.sendMessage(message, timeout, then);
         boolean due = retryDelay.isZero() || ticker.since(pauseStartNanos).compareTo(retryDelay) > 0;
@@ -65,12 +68,12 @@ final class PeerMessages {
         messageChannel = opened;
     }
 
-    /** Called when the peer answered that it does not support messages. */
+    /** Called when the peer declines the upgrade to messages. */
     void refused() {
         ended(NEXT_QUESTION);
     }
 
-    /** Called when the peer did not answer. */
+    /** Called when the peer did not respond. */
     void unreachable() {
         ended(NEXT_TRY);
     }
@@ -87,7 +90,11 @@ final class PeerMessages {
         ended(NEXT_TRY);
     }
 
-    /** Checks timeouts; called at intervals. @return whether there is a connection left to check */
+    /**
+     * Checks timeouts. Called periodically.
+     *
+     * @return whether there is still a connection to check
+     */
     boolean checkIdle() {
         if (messageChannel != null) messageChannel.checkTimeouts(IDLE_LIFE);
         if (upgrading != null && ticker.since(pauseStartNanos).compareTo(OPENING_TIMEOUT) > 0) upgrading.close();

@@ -3,20 +3,22 @@ package dev.kelpfs.http.client;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 
-/** The result of an exchange whose answer is collected. */
+/** The result of a buffered exchange. */
 public sealed interface PeerOutcome {
     /**
-     * The peer answered, with any status.
+     * The peer responded, with any status.
      *
-     * @param body all of it; not to be changed
+     * @param body the complete body; must not be modified
      */
     record Responded(int status, HttpHeaders headers, byte[] body) implements PeerOutcome {
-        /** The body as text. */
+        /** Returns the body as text. */
         public String text() {
             return new String(body, StandardCharsets.UTF_8);
         }
     }
 
-    /** The peer did not answer. Whether it acted on the request is unknown, except after {@link PeerFailure#REFUSED}. */
+    /**
+     * The peer did not respond. Whether it processed the request is unknown, except after {@link PeerFailure#REFUSED}.
+     */
     record Failed(PeerFailure kind, String reason) implements PeerOutcome {}
 }

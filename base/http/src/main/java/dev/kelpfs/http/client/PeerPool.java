@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The connections of one event loop to one peer, and the exchanges that wait for one. Confined to that loop. The most
- * recently used connection is used next, so that few stay open when there is little to do.
+ * The connections from one event loop to one peer, and the exchanges queued for them. Confined to that loop.
+ * Connections are reused in LIFO order, so that few stay open under light load.
  */
 final class PeerPool {
     private static final int MAX_CONNECTIONS = 64;
     private static final int MAX_WAITING = 1024;
-    /** Idle connections are closed after this time; shorter than the idle timeout of any server. */
+    /** Idle timeout for connections; shorter than any server's idle timeout. */
     private static final Duration IDLE_LIFE = Duration.ofSeconds(20);
 
     private final PeerConnector connector;
@@ -26,7 +26,11 @@ final class PeerPool {
     private int connecting;
     private boolean closed;
 
-    /** @param sinceNanos start of the wait */
+    /**
+     * A queued exchange.
+     *
+     * @param sinceNanos the time when it was queued
+     */
     private record Waiting(PeerExchange exchange, long sinceNanos) {}
 
     PeerPool(PeerConnector connector) {
@@ -42,7 +46,7 @@ final class PeerPool {
         startOnNew(exchange);
     }
 
-    /** Starts an exchange on a new connection, or as soon as one becomes free. */
+    /** Starts an exchange on a new connection, or on the next one that becomes free. */
     void startOnNew(PeerExchange exchange) {
         if (waiting.size() >= MAX_WAITING) {
             exchange.fail(PeerFailure.BUSY, exchange.request().peer() + " is backlogged: " + MAX_WAITING + " requests are queued for it");
@@ -67,7 +71,10 @@ final class PeerPool {
         connection.ready();
     }
 
-    /** Fails all waiting exchanges, because the peer accepts no connection. */
+    /**
+     * Handles a failed connection attempt. If no connection is open, all queued exchanges fail; otherwise only the
+     * oldest does.
+     */
     private void refused(PeerFailure kind, String reason) {
         connecting--;
         if (!all.isEmpty()) {
@@ -94,7 +101,11 @@ final class PeerPool {
         connectIfNeeded();
     }
 
-    /** Checks timeouts; called at intervals. @return whether there are connections or exchanges left to check */
+    /**
+     * Checks timeouts. Called periodically.
+     *
+     * @return whether any connections or exchanges remain to be checked
+     */
     boolean checkIdle() {
         for (PeerConnection connection : List.copyOf(all)) connection.checkTimeouts(IDLE_LIFE);
         while (!waiting.isEmpty()) {

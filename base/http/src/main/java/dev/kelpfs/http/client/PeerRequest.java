@@ -9,18 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A request to a peer. Immutable. The buffers stay the caller's: they are neither copied nor consumed nor released, and
- * must not change until the exchange is over.
+ * A request to a peer. Immutable. The caller retains ownership of the buffers: they are not copied, consumed or
+ * released, and must not be modified until the exchange ends.
  *
  * @param peer {@code host:port}
- * @param target path and query, encoded
- * @param headers name and value in turn; one char of a value is one byte. {@code Host} and {@code Content-Length} are added
- * @param body the bytes in order
- * @param timeout the exchange fails if no byte moves in either direction for so long
+ * @param target the encoded path and query
+ * @param headers alternating names and values, one byte per char; {@code Host} and {@code Content-Length} are added
+ *     automatically
+ * @param body the body buffers, in order
+ * @param timeout how long the exchange may go without progress in either direction before it fails
  */
 public record PeerRequest(
         HttpMethod method, String peer, String target, List<String> headers, List<ByteBuf> body, Duration timeout) {
-    /** The limit that servers of SeaweedFS have for answers of their peers. */
+    /** The timeout that SeaweedFS servers use for peer responses. */
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
     public PeerRequest {
@@ -36,15 +37,15 @@ public record PeerRequest(
         }
     }
 
-    /** A request without headers and body. */
+    /** Creates a request with no headers or body. */
     public static PeerRequest of(HttpMethod method, String peer, String target) {
         return new PeerRequest(method, peer, target, List.of(), List.of(), DEFAULT_TIMEOUT);
     }
 
     /**
-     * The address in an absolute URL. The settings of the client decide about TLS, not the scheme of the URL.
+     * Creates a GET request for an absolute URL. TLS is determined by the client's settings, not by the URL's scheme.
      *
-     * @throws IllegalArgumentException if it is not valid
+     * @throws IllegalArgumentException if the URL is invalid
      */
     public static PeerRequest get(String url) {
         URI uri = URI.create(url);
@@ -56,9 +57,9 @@ public record PeerRequest(
     }
 
     /**
-     * Adds a header.
+     * Returns a copy with an additional header.
      *
-     * @throws IllegalArgumentException if the name is none
+     * @throws IllegalArgumentException if the name is invalid
      */
     public PeerRequest header(String name, String value) {
         if (!Response.isHeaderName(name)) throw new IllegalArgumentException("invalid header name \"" + name + "\"");

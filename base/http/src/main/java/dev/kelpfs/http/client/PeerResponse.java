@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * An answer whose body comes as a stream, at most a window of it in memory. For one thread. Closing it before the end
- * of the body also closes the connection.
+ * A response with a streamed body, of which at most one window is buffered. Closing it before the end of the body also
+ * closes the connection. Not thread-safe.
  */
 public final class PeerResponse implements AutoCloseable {
-    /** What {@link #contentLength} gives for a body in chunks. */
+    /** Returned by {@link #contentLength} for a chunked body. */
     public static final long UNKNOWN_LENGTH = -1;
 
     private static final int NO_CONTENT = 204;
@@ -41,26 +41,26 @@ public final class PeerResponse implements AutoCloseable {
         return status;
     }
 
-    /** The headers; names without case, one char of a value is one byte. */
+    /** Returns the headers. Names are case-insensitive, and each char of a value is one byte. */
     public HttpHeaders headers() {
         return headers;
     }
 
-    /** Length of the body in bytes, or {@link #UNKNOWN_LENGTH}. */
+    /** Returns the body length in bytes, or {@link #UNKNOWN_LENGTH}. */
     public long contentLength() {
         return contentLength;
     }
 
-    /** The body; throws {@link PeerException} if it breaks off, and is never just short. */
+    /** Returns the body. Reads throw {@link PeerException} if it is truncated; it is never silently cut short. */
     public BodyReader body() {
         return body;
     }
 
     /**
-     * Makes the reply that passes this answer on, while it arrives. The reply closes the answer.
+     * Creates a response that relays this one to a client as it arrives, and closes it afterwards.
      *
-     * @param request of the client; for HEAD the body is dropped
-     * @param isPassedOn chooses headers by their name
+     * @param request the client's request; the body is dropped for HEAD
+     * @param headerFilter selects the headers to forward, by name
      */
     public Response passedOn(Request request, Predicate<CharSequence> isPassedOn) {
         boolean isKept = false;

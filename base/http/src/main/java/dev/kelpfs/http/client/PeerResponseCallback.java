@@ -2,14 +2,21 @@ package dev.kelpfs.http.client;
 
 import io.netty.buffer.ByteBuf;
 
-/** Receives the answer to a message. One of the two methods is called, once, on the event loop that sent it; neither may wait. */
+/**
+ * Receives the response to a message. Exactly one method is called, once, on the event loop that sent the message.
+ * Neither may block.
+ */
 public interface PeerResponseCallback {
-    /** @param content valid until this returns */
+    /**
+     * Called with the response.
+     *
+     * @param content only valid until this method returns
+     */
     void responded(ByteBuf content);
 
     /**
-     * Called if there is no answer; whether the peer has handled the message is unknown. The reason is a text for
-     * people and names the peer.
+     * Called if no response arrives; whether the peer processed the message is unknown. The reason is human-readable
+     * and names the peer.
      */
     void failed(PeerFailure kind, String reason);
 }

@@ -3,7 +3,7 @@ package dev.kelpfs.http.client;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 
-/** Writes the head of a request. Control characters in values become spaces, so that nobody can inject a header. */
+/** Encodes a request head. Control characters in values are replaced with spaces to prevent header injection. */
 final class RequestHead {
     private static final int LIKELY_BYTES = 512;
 

@@ -8,23 +8,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** An exchange whose answer is read by one virtual thread while it arrives. */
+/** An exchange whose response is streamed to a single virtual thread. */
 final class StreamedExchange extends PeerExchange {
     private static final int WINDOW_BYTES = 256 << 10;
 
     private final CompletableFuture<PeerResponse> answer = new CompletableFuture<>();
     private final BodyQueue queue = new BodyQueue(WINDOW_BYTES, () -> { }, this::resumeReading);
 
-    /** Set before the answer is completed, so that its reader sees it. */
+    /** Set before the response future completes, so that it is visible to the reader. */
     private volatile @Nullable PeerConnection connection;
-    /** For the event loop only. */
+    /** Confined to the event loop. */
     private boolean full;
 
     StreamedExchange(PeerRequest request) {
         super(request);
     }
 
-    /** Waits for the head. */
+    /** Blocks until the response head arrives. */
     PeerResponse awaitHead() throws PeerException, InterruptedException {
         boolean taken = false;
         try {
@@ -37,7 +37,7 @@ final class StreamedExchange extends PeerExchange {
             }
             throw new IllegalStateException("a request failed with an unexpected error", failed.getCause());
         } finally {
-            // Interrupted: nobody reads the answer, so it is closed when it comes.
+            // After an interrupt there is no reader, so close the response when it arrives.
             if (!taken) answer.whenComplete((late, failure) -> {
                 if (late != null) late.close();
             });
@@ -83,7 +83,7 @@ final class StreamedExchange extends PeerExchange {
         queue.fail(() -> new PeerException(kind, reason));
     }
 
-    /** Ends the exchange when the reader has finished or drops the rest. */
+    /** Ends the exchange when the reader has finished or discards the remainder. */
     private void close() {
         queue.close();
         PeerConnection peerConnection = connection;

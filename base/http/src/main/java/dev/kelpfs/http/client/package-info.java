@@ -1,14 +1,14 @@
 /**
- * The HTTP/1.1 client for requests between servers. It runs on the event loops of the server, reuses connections, and
- * bounds all queues and buffers. It is made for many short exchanges with few peers; for occasional requests, use the
- * client of the JDK.
+ * The HTTP/1.1 client for server-to-server requests. It runs on the server's event loops, pools connections, and bounds
+ * all queues and buffers. It is designed for many short exchanges with a few peers; use the JDK client for occasional
+ * requests.
  *
- * <p>Start at {@link dev.kelpfs.http.client.PeerClient}. Inside: {@code EventLoopPeers} and {@code PeerPool} are
- * confined to one event loop and hold its connections, so they need no locks; {@code PeerConnection} carries one
- * exchange at a time; {@code PeerExchange} is one exchange, whose answer is collected or streamed.
+ * <p>Start with {@link dev.kelpfs.http.client.PeerClient}. Internally, {@code EventLoopPeers} and {@code PeerPool} hold
+ * the connections of one event loop and are confined to it, so they need no locks. A {@code PeerConnection} carries one
+ * {@code PeerExchange} at a time, whose response is either buffered or streamed.
  *
- * <p>Peers that support it ({@code MessageUpgrade}) also accept short messages, many at a time over one connection
- * ({@code PeerMessageChannel}), which {@code PeerMessages} manages.
+ * <p>Peers that accept the upgrade ({@code MessageUpgrade}) also receive short messages, multiplexed over one
+ * connection ({@code PeerMessageChannel}) that {@code PeerMessages} manages.
  */
 @NullMarked
 package dev.kelpfs.http.client;

@@ -6,19 +6,19 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Guesses a media type from the first bytes of a body by the rules of the WHATWG, in the selection that SeaweedFS
- * uses. Never fails: content without a known signature is text or {@code application/octet-stream}.
+ * Sniffs a media type from the first bytes of a body, using the subset of the WHATWG rules that SeaweedFS uses. Never
+ * fails: content with no known signature is text or {@code application/octet-stream}.
  *
  * <p>Source: docs/protocol/volume-server.md, Reading a file; MIME Sniffing Standard, sections 6 and 7.
  */
 public final class ContentSniffer {
-    /** Only so many first bytes are used. */
+    /** Maximum number of leading bytes examined. */
     public static final int BYTES = 512;
 
     private static final String OCTETS = "application/octet-stream";
     private static final String PLAIN = "text/plain; charset=utf-8";
 
-    /** In the order in which they are tried. */
+    /** All signatures, in matching order. */
     private static final List<Signature> SIGNATURES = List.of(
             html("<!DOCTYPE HTML"), html("<HTML"), html("<HEAD"), html("<SCRIPT"), html("<IFRAME"), html("<H1"), html("<DIV"),
             html("<FONT"), html("<TABLE"), html("<A"), html("<STYLE"), html("<TITLE"), html("<B"), html("<BODY"), html("<BR"),
@@ -46,7 +46,7 @@ public final class ContentSniffer {
             new Masked("FF FF FF FF 00 00 00 00 FF FF FF FF", "52 49 46 46 00 00 00 00 57 41 56 45", false, "audio/wave"),
             new Mp4(),
             exact("1A 45 DF A3", "video/webm"),
-            // 34 bytes of anything, then LP.
+            // 34 arbitrary bytes, then "LP".
             new Masked("00 ".repeat(34) + "FF FF", "00 ".repeat(34) + "4C 50", false, "application/vnd.ms-fontobject"),
             exact("00 01 00 00", "font/ttf"),
             exact("4F 54 54 4F", "font/otf"),
@@ -60,8 +60,8 @@ public final class ContentSniffer {
             exact("00 61 73 6D", "application/wasm"));
 
     /**
-     * The signatures that are possible for each value of the first byte; nearly always none or one. Signatures that
-     * allow spaces before a tag are listed under the spaces too.
+     * Candidate signatures for each value of the first byte, nearly always zero or one. Signatures that allow leading
+     * whitespace are also listed under the whitespace bytes.
      */
     private static final Signature[][] BY_FIRST_BYTE = new Signature[256][];
 
@@ -75,14 +75,16 @@ public final class ContentSniffer {
 
     private ContentSniffer() {}
 
-    /** The type of a body that begins with the remaining bytes of {@code head}, which is left as it is. */
+    /**
+     * Returns the type of a body that starts with the remaining bytes of {@code head}, without modifying the buffer.
+     */
     public static String sniff(ByteBuffer head) {
         byte[] bytes = new byte[Math.min(head.remaining(), BYTES)];
         head.get(head.position(), bytes);
         return sniff(bytes);
     }
 
-    /** The type of a body that begins with these bytes. */
+    /** Returns the type of a body that starts with these bytes. */
     public static String sniff(byte[] head) {
         int length = Math.min(head.length, BYTES);
         if (length == 0) return PLAIN;
@@ -120,16 +122,20 @@ public final class ContentSniffer {
     }
 
     private sealed interface Signature {
-        /** @param start the first byte that is not blank */
+        /**
+         * Returns whether the signature matches.
+         *
+         * @param start index of the first non-whitespace byte
+         */
         boolean fits(byte[] head, int length, int start);
 
-        /** Whether a body with this first byte can fit at all. */
+        /** Returns whether a body with this first byte could match. */
         boolean mayStartWith(byte first);
 
         String type();
     }
 
-    /** Fits if the bytes under the mask equal the pattern. */
+    /** Matches if the masked bytes equal the pattern. */
     private record Masked(byte[] mask, byte[] pattern, boolean skipsBlanks, String type) implements Signature {
         Masked(String mask, String pattern, boolean skipsBlanks, String type) {
             this(bytes(mask), bytes(pattern), skipsBlanks, type);
@@ -151,7 +157,7 @@ public final class ContentSniffer {
         }
     }
 
-    /** An HTML tag in any case, after optional spaces, ended by a space or {@code >}. */
+    /** Matches a case-insensitive HTML tag after optional whitespace, terminated by a space or {@code >}. */
     private record HtmlTag(byte[] tag) implements Signature {
         @Override
         public boolean mayStartWith(byte first) {
@@ -176,11 +182,11 @@ public final class ContentSniffer {
         }
     }
 
-    /** A first box {@code ftyp} whose major or compatible brands begin with {@code mp4}. */
+    /** Matches a leading {@code ftyp} box with a major or compatible brand that starts with {@code mp4}. */
     private record Mp4() implements Signature {
         @Override
         public boolean mayStartWith(byte first) {
-            // The highest byte of the box length, which is 0 as the box must fit into the bytes that are examined.
+            // The high byte of the box length must be 0, because the box must fit within the examined bytes.
             return first == 0;
         }
 
@@ -191,7 +197,7 @@ public final class ContentSniffer {
             if (boxLength < 0 || length < boxLength || boxLength % 4 != 0) return false;
             if (head[4] != 'f' || head[5] != 't' || head[6] != 'y' || head[7] != 'p') return false;
             for (int at = 8; at + 4 <= boxLength; at += 4) {
-                // Skips the four bytes of the version.
+                // Skip the four version bytes.
                 if (at == 12) continue;
                 if (head[at] == 'm' && head[at + 1] == 'p' && head[at + 2] == '4') return true;
             }

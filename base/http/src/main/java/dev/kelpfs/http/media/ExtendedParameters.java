@@ -5,20 +5,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Parameters of RFC 2231 and RFC 8187: {@code name*=utf-8''...} and {@code name*0=...; name*1*=...}.
- */
+/** Decodes RFC 2231 and RFC 8187 parameters: {@code name*=utf-8''...} and {@code name*0=...; name*1*=...}. */
 final class ExtendedParameters {
     private static final int MAX_PIECES = 100;
 
     private ExtendedParameters() {}
 
-    /** Whether {@link #decode} would change the parameter. */
+    /** Returns whether {@link #decode} would change the parameter. */
     static boolean isEncoded(String name, String value) {
         return name.indexOf('*') >= 0 || !isAscii(value);
     }
 
-    /** Parameters under their plain names; pieces that cannot be decoded are left out. */
+    /** Returns the decoded parameters under their plain names, omitting pieces that cannot be decoded. */
     static Map<String, String> decode(Map<String, String> raw) {
         Map<String, String> decoded = new LinkedHashMap<>();
         raw.forEach((name, value) -> {
@@ -83,7 +81,7 @@ final class ExtendedParameters {
         return Optional.of(new String(bytes, 0, length, latin ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8));
     }
 
-    /** A header arrives with one char a byte; names in it are UTF-8 in practice. */
+    /** Reinterprets a value as UTF-8. Headers arrive as one char per byte, but in practice names in them are UTF-8. */
     private static String bytesAsText(String value) {
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);

@@ -6,11 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A value with parameters, as in {@code Content-Type: text/plain; charset=utf-8} and
+ * A header value with parameters, as in {@code Content-Type: text/plain; charset=utf-8} or
  * {@code Content-Disposition: attachment; filename="a.txt"}.
  *
- * @param type lower case: {@code type/subtype}, or a single token for dispositions
- * @param parameters names in lower case, values decoded, extended ones ({@code filename*}) under their plain name
+ * @param type the lower-case {@code type/subtype}, or a single token for a disposition
+ * @param parameters decoded values by lower-case name; extended parameters ({@code filename*}) appear under their plain
+ *     name
  */
 public record MediaType(String type, Map<String, String> parameters) {
     public MediaType {
@@ -18,10 +19,10 @@ public record MediaType(String type, Map<String, String> parameters) {
     }
 
     /**
-     * Reads a header value. Quoted strings, and extended and continued parameters of RFC 2231 are understood; an extended
-     * value wins over a plain one.
+     * Parses a header value. Supports quoted strings and RFC 2231 extended and continued parameters; an extended value
+     * takes precedence over a plain one.
      *
-     * @throws MalformedMediaTypeException if the text is no media type, a parameter is broken, or one comes twice
+     * @throws MalformedMediaTypeException if the text is not a media type, or a parameter is malformed or duplicated
      */
     public static MediaType parse(String text) throws MalformedMediaTypeException {
         int end = text.indexOf(';');
@@ -39,7 +40,7 @@ public record MediaType(String type, Map<String, String> parameters) {
         return new MediaType(type, encoded ? ExtendedParameters.decode(raw) : raw);
     }
 
-    /** One parameter's value. */
+    /** Returns the value of a parameter. */
     public Optional<String> parameter(String name) {
         return Optional.ofNullable(parameters.get(name));
     }

@@ -2,20 +2,28 @@ package dev.kelpfs.http.media;
 
 import java.util.Locale;
 
-/** Walks over {@code ; name=value} pairs. */
+/** Iterates over {@code ; name=value} pairs. */
 final class ParameterScanner {
     private final String text;
     private int at;
     private String name = "";
     private String value = "";
 
-    /** @param start where the first semicolon stands, or the end of the text */
+    /**
+     * Creates a scanner.
+     *
+     * @param start the index of the first semicolon, or the length of the text
+     */
     ParameterScanner(String text, int start) {
         this.text = text;
         this.at = start;
     }
 
-    /** Moves to the next pair. @return false at the end; a lone semicolon there is tolerated */
+    /**
+     * Advances to the next pair.
+     *
+     * @return false at the end; a trailing semicolon is tolerated
+     */
     boolean next() throws MalformedMediaTypeException {
         skipBlanks();
         if (at == text.length()) return false;
@@ -48,7 +56,8 @@ final class ParameterScanner {
     }
 
     /**
-     * A backslash only escapes what needs it: some browsers send Windows paths unescaped ({@code "C:\dir\a.txt"}).
+     * Parses a quoted string. A backslash only escapes characters that need it, because some browsers send Windows
+     * paths unescaped ({@code "C:\dir\a.txt"}).
      */
     private String quoted() throws MalformedMediaTypeException {
         int start = ++at;

@@ -1,8 +1,8 @@
 package dev.kelpfs.http.media;
 
-/** Tokens of RFC 9110, 5.6.2. */
+/** Token syntax from RFC 9110, 5.6.2. */
 final class Tokens {
-    /** For each character of ASCII, whether it may stand in a token. */
+    /** Lookup table of the ASCII characters allowed in a token. */
     private static final boolean[] IN_TOKEN = new boolean[0x80];
 
     static {
@@ -18,7 +18,7 @@ final class Tokens {
         return c < IN_TOKEN.length && IN_TOKEN[c];
     }
 
-    /** Whether the characters from {@code from} to before {@code end} are a token. */
+    /** Returns whether the characters from {@code from} (inclusive) to {@code end} (exclusive) form a token. */
     static boolean isToken(String text, int from, int end) {
         for (int i = from; i < end; i++) {
             if (!isTokenChar(text.charAt(i))) return false;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Media types by the extension of a file name; the same on every host.
+ * Maps file extensions to media types, independently of the host.
  *
  * <p>Source: docs/protocol/volume-server.md, Media types by extension.
  */
@@ -93,12 +93,16 @@ public final class TypesByExtension {
 
     private TypesByExtension() {}
 
-    /** @param extension without the dot, in any case; empty for none */
+    /**
+     * Returns the media type for an extension.
+     *
+     * @param extension the case-insensitive extension without the dot; may be empty
+     */
     public static Optional<String> ofExtension(String extension) {
         return Optional.ofNullable(TYPES.get(extension.toLowerCase(Locale.ROOT)));
     }
 
-    /** The media type of a file name, by the extension after its last dot. */
+    /** Returns the media type for a file name, based on the extension after its last dot. */
     public static Optional<String> ofName(String name) {
         int dot = name.lastIndexOf('.');
         return dot < 0 ? Optional.empty() : ofExtension(name.substring(dot + 1));

@@ -5,9 +5,9 @@ import dev.kelpfs.http.media.MediaType;
 import java.util.Locale;
 
 /**
- * What separates the parts of a multipart body.
+ * The boundary that separates the parts of a multipart body.
  *
- * @param text 1 to 70 characters of ASCII
+ * @param text 1 to 70 ASCII characters
  */
 public record Boundary(String text) {
     private static final int MAX_LENGTH = 70;
@@ -24,15 +24,18 @@ public record Boundary(String text) {
         }
     }
 
-    /** Whether a {@code Content-Type} speaks of a form, in any case. {@link #ofContentType} then reads it, or says what is wrong. */
+    /**
+     * Returns whether a {@code Content-Type} looks like a form, ignoring case. {@link #ofContentType} then parses and
+     * validates it.
+     */
     public static boolean isForm(String contentType) {
         return contentType.contains(SUBTYPE) || contentType.toLowerCase(Locale.ROOT).contains(SUBTYPE);
     }
 
     /**
-     * Takes the boundary out of a {@code Content-Type}.
+     * Extracts the boundary from a {@code Content-Type}.
      *
-     * @throws MultipartException if it is not {@code multipart/form-data}, or has no usable boundary
+     * @throws MultipartException if the type is not {@code multipart/form-data} or has no valid boundary
      */
     public static Boundary ofContentType(String contentType) throws MultipartException {
         MediaType type;

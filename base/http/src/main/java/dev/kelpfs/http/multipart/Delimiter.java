@@ -3,7 +3,7 @@ package dev.kelpfs.http.multipart;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** The line end, two dashes and the boundary that end a part, and a fast search for them. */
+/** The delimiter that ends a part (CRLF, two dashes and the boundary), with a fast search for it. */
 final class Delimiter {
     private static final long EVERY_BYTE = 0x0101010101010101L;
     private static final long EVERY_HIGH_BIT = 0x8080808080808080L;
@@ -20,17 +20,17 @@ final class Delimiter {
         return bytes.length;
     }
 
-    /** Length without the leading line end, which is missing at the very start of a body. */
+    /** Returns the length without the leading CRLF, which is absent at the very start of a body. */
     int lengthAtStart() {
         return bytes.length - LINE_END;
     }
 
-    /** Whether the form without line end stands at {@code at}, as far as there are bytes. */
+    /** Returns whether the delimiter without its CRLF matches at {@code at}, as far as bytes are available. */
     boolean matchesAtStart(ByteBuffer window, int at, int limit) {
         return matches(window, at, limit, LINE_END);
     }
 
-    /** Index of the first whole delimiter in {@code [from, limit)}, or -1. */
+    /** Returns the index of the first complete delimiter in {@code [from, limit)}, or -1. */
     int find(ByteBuffer window, int from, int limit) {
         int last = limit - bytes.length;
         for (int at = carriageReturn(window, from, limit); at >= 0 && at <= last; at = carriageReturn(window, at + 1, limit)) {
@@ -39,7 +39,10 @@ final class Delimiter {
         return -1;
     }
 
-    /** Index from which on the bytes up to {@code limit} may be the beginning of a delimiter; {@code limit} if none may. */
+    /**
+     * Returns the index at which a partial delimiter extending to {@code limit} may start, or {@code limit} if there is
+     * none.
+     */
     int possibleStart(ByteBuffer window, int from, int limit) {
         int earliest = Math.max(from, limit - bytes.length + 1);
         for (int at = carriageReturn(window, earliest, limit); at >= 0; at = carriageReturn(window, at + 1, limit)) {
@@ -48,7 +51,7 @@ final class Delimiter {
         return limit;
     }
 
-    /** Compares from the {@code skipped}th byte of the delimiter on, as far as the window goes. */
+    /** Compares the delimiter, minus its first {@code skipped} bytes, up to the end of the window. */
     private boolean matches(ByteBuffer window, int at, int limit, int skipped) {
         int count = Math.min(bytes.length - skipped, limit - at);
         for (int i = 0; i < count; i++) {
@@ -57,7 +60,10 @@ final class Delimiter {
         return true;
     }
 
-    /** Eight bytes at a time: a zero byte in {@code x} is where (x - 1) and not x both have the high bit. */
+    /**
+     * Finds the next CR, eight bytes at a time: {@code x} has a zero byte where both (x - 1) and ~x have the high bit
+     * set.
+     */
     private static int carriageReturn(ByteBuffer window, int from, int limit) {
         int at = from;
         for (int wide = limit - Long.BYTES; at <= wide; at += Long.BYTES) {

@@ -5,20 +5,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Refuses forms that bring more than is stored: a second file where one is expected, and fields that have an effect only as parameters of
- * the URL ({@code curl -F file=@a -F ttl=1d}). Other fields are allowed; web pages send some beside their files. Pure.
+ * Rejects forms whose content would be silently dropped: a second file where only one is expected, and fields that only
+ * take effect as URL parameters ({@code curl -F file=@a -F ttl=1d}). Other fields are allowed, because web pages often
+ * send some along with their files. Stateless.
  */
 public final class FileFormRules {
     private static final Set<String> PARAMETERS = Set.of(
             "collection", "dataCenter", "fsync", "maxMB", "op", "replication", "saveInside", "ttl");
 
-    /** Of headers that are kept with a file, if they are headers of the request; in lower case. */
+    /** Lower-case prefix of the request headers that are stored with a file. */
     private static final String METADATA = "seaweed-";
     private static final String LANGUAGE = "content-language";
 
     private FileFormRules() {}
 
-    /** @throws HttpException 400 if the headers of a part have metadata for the file, which would be lost */
+    /**
+     * Rejects file metadata in a part's headers, where it would be lost.
+     *
+     * @throws HttpException 400 if there is any
+     */
     public static void requireNoMetadata(PartHeaders part) {
         for (String name : part.names()) {
             if (!name.startsWith(METADATA) && !name.equals(LANGUAGE)) continue;
@@ -27,9 +32,9 @@ public final class FileFormRules {
     }
 
     /**
-     * Checks a part that is not the file.
+     * Validates a part other than the file.
      *
-     * @throws MultipartException if it is an upload parameter, which is read from the URL only
+     * @throws MultipartException if it is an upload parameter, which is only read from the URL
      */
     public static void requireOtherField(PartHeaders part) throws MultipartException {
         Optional<String> name = part.name().filter(PARAMETERS::contains);
@@ -38,9 +43,9 @@ public final class FileFormRules {
     }
 
     /**
-     * Checks a part that follows the file of a form for one file.
+     * Validates a part that follows the file in a single-file form.
      *
-     * @throws MultipartException if it is a file too, or an upload parameter
+     * @throws MultipartException if it is another file or an upload parameter
      */
     public static void requireNoFile(PartHeaders part) throws MultipartException {
         requireOtherField(part);

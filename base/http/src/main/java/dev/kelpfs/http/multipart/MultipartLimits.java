@@ -1,13 +1,13 @@
 package dev.kelpfs.http.multipart;
 
 /**
- * Bounds on a multipart body.
+ * Limits on a multipart body.
  *
- * @param maxParts parts of one body
- * @param maxHeaderBytes header lines of one part together, at most {@value #LARGEST_HEADER_BYTES}
+ * @param maxParts maximum number of parts
+ * @param maxHeaderBytes maximum total size of a part's headers, at most {@value #HEADER_BYTES_LIMIT}
  */
 public record MultipartLimits(int maxParts, int maxHeaderBytes) {
-    /** Largest {@link #maxHeaderBytes}. */
+    /** Upper bound for {@link #maxHeaderBytes}. */
     public static final int LARGEST_HEADER_BYTES = 32 << 10;
 
     private static final MultipartLimits DEFAULTS = new MultipartLimits(1000, 16 << 10);
@@ -20,7 +20,7 @@ public record MultipartLimits(int maxParts, int maxHeaderBytes) {
         }
     }
 
-    /** 1000 parts with 16 KiB of headers each. */
+    /** Returns the defaults: 1000 parts with 16 KiB of headers each. */
     public static MultipartLimits defaults() {
         return DEFAULTS;
     }

@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Cuts a body that is in memory into its parts without copying them. For one thread. */
+/** Splits an in-memory body into parts without copying. Not thread-safe. */
 public final class MultipartParts {
     /**
      * One part.
      *
-     * @param data a slice of the body, valid as long as the body is; {@code retain()} it to keep it
+     * @param data a slice of the body, valid as long as the body is; call {@code retain()} to keep it longer
      */
     public record Part(PartHeaders headers, ByteBuf data) {}
 
@@ -18,7 +18,11 @@ public final class MultipartParts {
     private final int start;
     private final PartScanner scanner;
 
-    /** @param body its readable bytes; neither changed nor released */
+    /**
+     * Creates a parser.
+     *
+     * @param body the buffer whose readable bytes are parsed; it is neither modified nor released
+     */
     public MultipartParts(ByteBuf body, Boundary boundary, MultipartLimits limits) {
         this.body = body;
         this.start = body.readerIndex();
@@ -27,9 +31,9 @@ public final class MultipartParts {
     }
 
     /**
-     * The next part, or empty after the last.
+     * Returns the next part, or empty after the last.
      *
-     * @throws MultipartException if the body is malformed, ends too early, or breaks a limit
+     * @throws MultipartException if the body is malformed, truncated, or exceeds a limit
      */
     public Optional<Part> next() throws IOException {
         Optional<PartHeaders> headers = scanner.nextPart();

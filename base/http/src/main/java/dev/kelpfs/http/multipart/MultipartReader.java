@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * Reads the parts of a streamed body one after the other; as a {@link BodyReader} it is the data of the current part.
- * For one thread.
+ * Reads the parts of a streamed body in sequence. As a {@link BodyReader}, it yields the data of the current part. Not
+ * thread-safe.
  */
 public final class MultipartReader implements BodyReader {
     private static final int WINDOW_BYTES = 64 << 10;
@@ -25,16 +25,16 @@ public final class MultipartReader implements BodyReader {
     }
 
     /**
-     * Goes to the next part, past what was not read of the current one; empty after the last. What follows the last part
-     * is not looked at.
+     * Advances to the next part, skipping any unread data, or returns empty after the last. Anything after the last
+     * part is ignored.
      *
-     * @throws MultipartException if the body is malformed, ends too early, or breaks a limit
+     * @throws MultipartException if the body is malformed, truncated, or exceeds a limit
      */
     public Optional<PartHeaders> nextPart() throws IOException {
         return scanner.nextPart();
     }
 
-    /** Data of the current part; {@link #END} at its end, and before the first part. */
+    /** Reads data from the current part. Returns {@link #END} at the end of the part, and before the first part. */
     @Override
     public int read(ByteBuffer target) throws IOException {
         if (!target.hasRemaining()) return 0;

@@ -8,26 +8,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Headers of one part. */
+/** The headers of one part. */
 public final class PartHeaders {
     private final Map<String, String> fields;
 
-    /** @param fields not copied, so the caller must not change it any more; otherwise as for {@link #of} */
+    /** Like {@link #of}, but does not copy the map, which must not be modified afterwards. */
     PartHeaders(Map<String, String> fields) {
         this.fields = fields;
     }
 
-    /** @param fields first value of each header; names in lower case */
+    /**
+     * Creates part headers.
+     *
+     * @param fields the first value of each header, by lower-case name
+     */
     public static PartHeaders of(Map<String, String> fields) {
         return new PartHeaders(Map.copyOf(fields));
     }
 
-    /** The names of all headers, in lower case. */
+    /** Returns all header names in lower case. */
     public Set<String> names() {
         return Collections.unmodifiableSet(fields.keySet());
     }
 
-    /** The first value of a header, its name in any case. */
+    /** Returns the first value of a header; the name is case-insensitive. */
     public Optional<String> first(String name) {
         return field(name.toLowerCase(Locale.ROOT));
     }
@@ -36,14 +40,14 @@ public final class PartHeaders {
         return Optional.ofNullable(fields.get(lowerCaseName));
     }
 
-    /** Name of the form field. */
+    /** Returns the form field name. */
     public Optional<String> name() {
         return disposition().filter(type -> type.type().equals("form-data")).flatMap(type -> type.parameter("name"));
     }
 
     /**
-     * Name of the file, {@code filename*} included: the last component of what the client sent, with {@code \} taken for
-     * {@code /}. Empty if there is none, or nothing is left of it.
+     * Returns the last component of the client-supplied file name, supporting {@code filename*} and treating {@code \}
+     * as {@code /}. Returns empty if the name is missing or that component is empty.
      */
     public Optional<String> fileName() {
         return disposition()
@@ -70,7 +74,7 @@ public final class PartHeaders {
         try {
             return Optional.of(MediaType.parse(text.get()));
         } catch (MalformedMediaTypeException unreadable) {
-            // A part that cannot be named is a part without a name.
+            // Treat a part with a malformed disposition as unnamed.
             return Optional.empty();
         }
     }

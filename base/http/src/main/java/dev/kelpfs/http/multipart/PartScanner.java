@@ -9,13 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds parts in a window over a multipart body: {@link #nextPart}, then {@link #available} until it gives 0, the caller
- * taking bytes from the window in between. For one thread.
+ * Finds parts in a sliding window over a multipart body. Call {@link #nextPart}, then alternate between
+ * {@link #available} and consuming bytes from the window until it returns 0. Not thread-safe.
  */
 final class PartScanner {
     /** Reads more of the body. */
     interface Refill {
-        /** Drops the consumed bytes of the window and appends new ones after its limit. @return false at the end of the body */
+        /**
+         * Discards the window's consumed bytes and appends new ones after its limit.
+         *
+         * @return false at the end of the body
+         */
         boolean more(ByteBuffer window) throws IOException;
     }
 
@@ -27,9 +31,9 @@ final class PartScanner {
     private final Refill refill;
     private State state = State.PREAMBLE;
     private int parts;
-    /** At the beginning of a part or of the body, where a delimiter needs no line end of its own. */
+    /** True at the start of the body or of a part, where a delimiter needs no leading CRLF. */
     private boolean atStart = true;
-    /** Up to here the window is known to be data; an index into the window. */
+    /** Window index up to which the bytes are known to be data. */
     private int safeUntil;
 
     PartScanner(Boundary boundary, MultipartLimits limits, ByteBuffer window, Refill refill) {
@@ -44,7 +48,7 @@ final class PartScanner {
         return window;
     }
 
-    /** Goes to the next part, past what is left of the current one; empty after the last. */
+    /** Advances to the next part, skipping the rest of the current one, or returns empty after the last. */
     Optional<PartHeaders> nextPart() throws IOException {
         if (state == State.PREAMBLE || state == State.DATA) {
             for (int bytes = available(); bytes > 0; bytes = available()) window.position(window.position() + bytes);
@@ -63,7 +67,8 @@ final class PartScanner {
     }
 
     /**
-     * How many bytes of data of the current part the window holds from its position on; 0 at the end of the part.
+     * Returns the number of data bytes of the current part available at the window's position, or 0 at the end of the
+     * part.
      *
      * @throws MultipartException if the body ends within the part
      */
@@ -97,7 +102,7 @@ final class PartScanner {
         }
         int delimiterEnd = hit + delimiter.length();
         if (delimiterEnd == window.limit()) {
-            // Only the next byte tells whether the boundary ends here.
+            // The next byte is needed to decide whether the boundary ends here.
             safeUntil = hit;
             if (hit == at) fill();
         } else if (!endsBoundary(window.get(delimiterEnd))) {
@@ -118,7 +123,11 @@ final class PartScanner {
         return next == '\r' || next == '\n' || next == ' ' || next == '\t' || next == '-';
     }
 
-    /** Reads the rest of a delimiter's line. @return whether it was the last one */
+    /**
+     * Reads the rest of a delimiter line.
+     *
+     * @return whether it was the closing delimiter
+     */
     private boolean readDelimiterEnd() throws IOException {
         byte first = next();
         if (first == '-' && next() == '-') return true;
@@ -148,7 +157,7 @@ final class PartScanner {
         }
     }
 
-    /** One line without its end; chars are bytes. */
+    /** Reads one line without its terminator, one char per byte. */
     private String line(int maxBytes) throws IOException {
         int length = 0;
         while (true) {

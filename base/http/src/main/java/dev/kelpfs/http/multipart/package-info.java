@@ -1,9 +1,10 @@
 /**
- * Bodies of several parts ({@code multipart/form-data}), read as they come. {@link MultipartReader} is for bodies that
- * are streamed, {@link MultipartParts} for those that are in memory, which it only cuts into slices. Both keep nothing
- * but a bounded window, bound headers and number of parts, and report a body that ends too early.
+ * Incremental parsing of {@code multipart/form-data} bodies. {@link MultipartReader} handles streamed bodies, and
+ * {@link MultipartParts} slices in-memory ones. Both hold only a bounded window, limit header size and part count, and
+ * detect truncation.
  *
- * <p>{@code PartScanner} knows the syntax (RFC 2046, 5.1; RFC 7578), {@code Delimiter} finds it fast.
+ * <p>{@code PartScanner} implements the syntax (RFC 2046, 5.1; RFC 7578), and {@code Delimiter} provides the fast
+ * boundary search.
  *
  * <p>Source: docs/protocol/volume-server.md, Uploading a file.
  */

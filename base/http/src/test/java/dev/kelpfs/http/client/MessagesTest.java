@@ -39,7 +39,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Short messages to correct and to faulty peers. */
+/** Tests sending short messages to healthy and faulty peers. */
 class MessagesTest {
     private static final Duration LIMIT = Await.LONGEST;
     private static final String PROTOCOL = "test-1";
@@ -66,7 +66,7 @@ class MessagesTest {
         sender.respond(out -> out.writeBytes(bytes));
     }
 
-    /** The result of a message: the answer or the reason of the failure. */
+    /** The outcome of a message: the response or the failure reason. */
     private static final class Outcome extends CompletableFuture<String> implements PeerResponseCallback {
         @Override
         public void responded(ByteBuf content) {
@@ -91,7 +91,7 @@ class MessagesTest {
         return loop.submit(() -> client.sendMessage("127.0.0.1:" + port, out -> text(message, out), timeout, then)).get();
     }
 
-    /** Sends a message as soon as the peer has agreed to take some. */
+    /** Sends a message as soon as the peer has agreed to accept messages. */
     private Outcome tellInTheEnd(int port, String message, Duration timeout) throws Exception {
         Outcome outcome = new Outcome();
         Await.until("the peer accepts messages", LIMIT, () -> tell(port, message, timeout, outcome));
@@ -204,7 +204,7 @@ class MessagesTest {
         }
     }
 
-    /** A peer that accepts messages and then behaves as the test says. */
+    /** A peer that accepts the upgrade and then follows the test's script. */
     private interface Peer {
         void serve(DataInputStream in, DataOutputStream out) throws IOException;
     }
@@ -235,7 +235,7 @@ class MessagesTest {
                 byte[] content = new byte[in.readInt() - 4];
                 int id = in.readInt();
                 in.readFully(content);
-                // The first time after half of the answer.
+                // The first connection closes midway through the response.
                 out.writeInt(4 + content.length);
                 out.writeInt(id);
                 out.write(content, 0, first ? 1 : content.length);

@@ -38,7 +38,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Exchanges with correct and with faulty peers. */
+/** Tests exchanges with healthy and faulty peers. */
 class PeerClientTest {
     private static final int LIMIT_SECONDS = 60;
     private static final int MIB = 1 << 20;
@@ -148,7 +148,7 @@ class PeerClientTest {
     void aKeptConnectionThatThePeerClosedIsReplaced() throws Exception {
         try (ServerSocket listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> {
-                // Announces keep-alive, and closes the connection when the next request comes.
+                // Advertises keep-alive, then closes the connection on the next request.
                 for (int i = 0; i < 2; i++) {
                     try (Socket socket = listener.accept()) {
                         readHead(socket);
@@ -162,7 +162,7 @@ class PeerClientTest {
             });
             PeerRequest request = to(listener.getLocalPort(), HttpMethod.GET, "/x");
             CompletableFuture<String> texts = new CompletableFuture<>();
-            // From one event loop, so that the connection is the same.
+            // Send both from one event loop so that they use the same connection.
             client.send(request, first -> client.send(request, second -> texts.complete(text(first) + text(second))));
             assertThat(texts.get(LIMIT_SECONDS, TimeUnit.SECONDS)).isEqualTo("01");
         }

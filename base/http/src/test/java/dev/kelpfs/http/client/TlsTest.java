@@ -49,7 +49,7 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** HTTP over TLS between servers, and with clients that do not match. */
+/** Tests HTTP over TLS between servers, and with misconfigured clients. */
 class TlsTest {
     private static final Duration LIMIT = Await.LONGEST;
     private static final String PROTOCOL = "test-1";
@@ -128,8 +128,8 @@ class TlsTest {
     }
 
     /**
-     * Encrypted data that waits for the peer is not counted by any budget; with many replica writes under way it would
-     * take all memory for buffers.
+     * Encrypted data queued for the peer is not charged to any budget, so many concurrent replica writes could
+     * otherwise exhaust buffer memory.
      */
     @Test
     void aBodyIsEncryptedOnlyAsFastAsThePeerTakesIt() throws Exception {
@@ -259,7 +259,7 @@ class TlsTest {
         HttpServer server =
                 serve(Routes.builder().fallback(exchange -> exchange.respond(Response.of(200).body(content).closeConnection())));
         PeerRequest request = to(server, HttpMethod.POST);
-        // The server lingers, because the rest of the body is not read.
+        // The server lingers because the rest of the body is unread.
         PeerRequest unwanted = new PeerRequest(request.method(), request.peer(), request.target(), List.of(),
                 List.of(Unpooled.wrappedBuffer(new byte[2 * MIB])), LIMIT);
         try (server; PeerClient client = client(tls().outgoingHttp()); PeerResponse answer = client.open(unwanted)) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Syntax of media types, types by name, and guesses. */
+/** Tests media type parsing, lookup by extension and content sniffing. */
 class MediaTest {
     @Test
     void mediaTypesAreTakenApart() throws Exception {

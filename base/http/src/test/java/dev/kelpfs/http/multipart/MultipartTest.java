@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** Both readers over the same bodies. */
+/** Runs both multipart readers against the same bodies. */
 class MultipartTest {
     private static final Boundary BOUNDARY = new Boundary("XbX");
     private static final int ROUNDS = 3000;
@@ -126,14 +126,14 @@ class MultipartTest {
         for (int i = 0; i < expected.size(); i++) assertThat(actual.get(i).data()).isEqualTo(expected.get(i).data());
     }
 
-    /** Random bytes of which many look like the start of a delimiter. */
+    /** Returns random content with many sequences that look like the start of a delimiter. */
     private static byte[] content(RandomGenerator random) {
         String[] alphabet = {"\r\n--XbX", "\r\n--Xb", "\r\n", "\r", "-", "X", "b", "\0", "long run of ordinary bytes"};
         StringBuilder text = new StringBuilder();
         for (int i = random.nextInt(random.nextBoolean() ? 12 : 400); i > 0; i--) {
             text.append(alphabet[random.nextInt(alphabet.length)]);
         }
-        // Dashes and boundary may stand in the data as long as nothing behind them makes them a delimiter.
+        // The data may contain the dashes and boundary as long as the following bytes do not complete a delimiter.
         return bytes(text.toString().replaceAll("--XbX(?!\\.)", "--XbX."));
     }
 
@@ -145,7 +145,7 @@ class MultipartTest {
             String disposition = "Content-Disposition: form-data; name=\"" + parts.get(i).name() + "\"";
             out.writeBytes(bytes("--XbX" + padding + "\r\n" + disposition + "\r\n\r\n"));
             out.writeBytes(parts.get(i).data());
-            // An empty part may do without the line end of its delimiter.
+            // An empty part may omit the line break before the delimiter.
             if (parts.get(i).data().length > 0 || random.nextBoolean()) out.writeBytes(bytes("\r\n"));
         }
         out.writeBytes(bytes("--XbX--" + (random.nextBoolean() ? "\r\nan epilogue" : "")));
@@ -188,7 +188,7 @@ class MultipartTest {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** A body that comes in pieces of random size. */
+    /** A body that arrives in pieces of random size. */
     private static final class Pieces implements BodyReader {
         private final ByteBuffer left;
         private final RandomGenerator random;

@@ -6,12 +6,13 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The hash of one volume's report; the exclusive or over all volumes of a server is the digest by which both ends of a
- * heartbeat see that they mean the same list.
+ * Hashes one volume report. The XOR over all of a server's volumes is the digest with which both ends of a heartbeat
+ * verify that their volume lists match.
  *
- * <p>57 little-endian bytes go into XXH64: id u32, size u64, files u64, deleted files u64, deleted bytes u64, placement u32,
- * version u32, ttl u32, compact revision u32, disk id u32, read-only u8; modification second, collection, disk type and remote
- * storage name are folded in. Source: docs/protocol/master.md, Volume digest.
+ * <p>The XXH64 input is 57 little-endian bytes: id u32, size u64, files u64, deleted files u64, deleted bytes u64,
+ * placement u32, version u32, ttl u32, compact revision u32, disk id u32, read-only u8. The modification time in
+ * seconds, collection, disk type and remote storage name are then folded in. Source: docs/protocol/master.md, Volume
+ * digest.
  */
 public final class ReportHash {
     private static final int BYTES = 57;
@@ -21,7 +22,7 @@ public final class ReportHash {
 
     private ReportHash() {}
 
-    /** The hash of one report. */
+    /** Returns the hash of a volume report. */
     public static long of(VolumeInformationMessage volume) {
         ByteBuffer fields = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN)
                 .putInt(volume.getId())

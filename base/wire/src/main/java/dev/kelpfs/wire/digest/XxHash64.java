@@ -5,7 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Objects;
 
-/** The hash function XXH64, as volume reports are compared by it. Pure; safe for all threads. */
+/** The XXH64 hash function, used to compare volume reports. Stateless and thread-safe. */
 final class XxHash64 {
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
@@ -19,15 +19,15 @@ final class XxHash64 {
 
     private XxHash64() {}
 
-    /** The hash of all bytes under seed 0. */
+    /** Hashes all bytes with seed 0. */
     static long of(byte[] bytes) {
         return of(bytes, 0, bytes.length, 0);
     }
 
     /**
-     * The hash of {@code length} bytes from {@code offset} on.
+     * Hashes {@code length} bytes starting at {@code offset}.
      *
-     * @throws IndexOutOfBoundsException if the array does not hold them
+     * @throws IndexOutOfBoundsException if the range is outside the array
      */
     static long of(byte[] bytes, int offset, int length, long seed) {
         Objects.checkFromIndexSize(offset, length, bytes.length);

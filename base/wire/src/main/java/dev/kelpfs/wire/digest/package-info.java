@@ -1,6 +1,6 @@
 /**
- * What both ends of a heartbeat compute over its messages, so that they can tell cheaply whether they mean the same list of
- * volumes. Start at {@link dev.kelpfs.wire.digest.ReportHash}. A change here is a change of the protocol.
+ * Digests that both ends of a heartbeat compute to check cheaply that their volume lists match. Start with
+ * {@link dev.kelpfs.wire.digest.ReportHash}. Any change here is a protocol change.
  */
 @NullMarked
 package dev.kelpfs.wire.digest;

@@ -17,31 +17,35 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which masters the leader adds to the cluster without an administrator. It adds a master at the address of a member
- * that lost its directory, in place of that member, and a master in the leader's {@code -peers}, unless an administrator
- * removed it. A leader that was started alone also adds masters whose own {@code -peers} name all members, as when one master is to
- * become three. All others need {@code cluster.raft.add}. Safe for all threads.
+ * Decides which masters the leader admits without administrator action. A master at the address of a member that lost
+ * its directory replaces that member. A master in the leader's {@code -peers} is added, unless an administrator removed
+ * it. A leader that was started alone also adds masters whose {@code -peers} list all current members, as when growing
+ * from one master to three. All others require {@code cluster.raft.add}. Thread-safe.
  */
 public final class AutomaticAdmission {
     private static final Logger LOG = LoggerFactory.getLogger(AutomaticAdmission.class);
     private static final int MAX_LOGGED = 1000;
-    /** A list of two is more likely a mistake than a plan: two masters bear no loss. */
+    /** A list of two is more likely a mistake than a plan, since two masters tolerate no failure. */
     private static final int MIN_MASTERS = 3;
 
     private final List<ServerAddress> peers;
-    /** Addresses that an administrator is adding right now. */
+    /** Addresses that an administrator is currently adding. */
     private final Set<String> allowed = ConcurrentHashMap.newKeySet();
-    /** Addresses whose refusal was logged already. */
+    /** Addresses whose rejection has already been logged. */
     private final Set<String> loggedRefusals = ConcurrentHashMap.newKeySet();
-    /** Held during a change of members: there is one at a time. */
+    /** Serializes membership changes. */
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** @param peers the masters in this master's {@code -peers} */
+    /**
+     * Creates the admission policy.
+     *
+     * @param peers the masters in this master's {@code -peers}
+     */
     public AutomaticAdmission(List<ServerAddress> peers) {
         this.peers = peers;
     }
 
-    /** Allows the master at this address to join when it asks. */
+    /** Allows the master at this address to join on request. */
     void allow(ServerAddress address) {
         allowed.add(address.http());
     }
@@ -51,10 +55,10 @@ public final class AutomaticAdmission {
     }
 
     /**
-     * Adds a master. Waits until it has caught up with the log and is a member.
+     * Adds a master, blocking until it has caught up with the log and is a member.
      *
      * @param itsPeers the masters in the newcomer's {@code -peers}
-     * @return the reason for a refusal; no reason if the master is a member now
+     * @return a response with the rejection reason, or with none if the master is now a member
      */
     public JoinResponse admit(RaftLog log, MasterMember newcomer, List<ServerAddress> itsPeers) {
         if (!(log.leadership() instanceof Leadership.Leading)) return refuse("this master is not the leader; send the request to the leader");
@@ -92,7 +96,11 @@ public final class AutomaticAdmission {
         return (named && !log.read(state -> state.isRemoved(newcomer))) || allowed.contains(newcomer.http());
     }
 
-    /** Whether the {@code -peers} of a new master name itself and all these members. @param itsPeers the masters in its {@code -peers} */
+    /**
+     * Returns whether a new master's {@code -peers} list itself and all the given members.
+     *
+     * @param itsPeers the masters in its {@code -peers}
+     */
     public static boolean isOneOfSeveral(ServerAddress newcomer, List<ServerAddress> itsPeers, List<ServerAddress> members) {
         return itsPeers.size() >= MIN_MASTERS && itsPeers.stream().anyMatch(newcomer::isSameServer)
                 && members.stream().allMatch(member -> itsPeers.stream().anyMatch(member::isSameServer));

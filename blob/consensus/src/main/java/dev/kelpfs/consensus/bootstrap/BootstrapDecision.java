@@ -10,25 +10,25 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Decides what a master without a cluster does next, given the responses of the other masters. Pure functions.
+ * Decides the next step for a master without a cluster, given the other masters' responses. Stateless.
  *
- * <p>If any master belongs to a cluster, no new one is founded: all others wait until they are added to it. This also holds for
- * the cluster of a single master. {@link BootstrapRule} decides how a new cluster is founded.
+ * <p>If any master already belongs to a cluster, even a single-master one, no new cluster is created and the others
+ * wait to be added. {@link BootstrapRule} decides how a new cluster is created.
  */
 public final class BootstrapDecision {
-    /** The group of a single master, which has state but no replicated log that others could join. */
+    /** The group id of a single master, which has state but no replicated log for others to join. */
     public static final UUID NO_CONSENSUS = new UUID(0, 0);
 
     private BootstrapDecision() {}
 
     /**
-     * The status that a master reports to the others.
+     * The status that a master reports to its peers.
      *
-     * @param peers the masters in its {@code -peers}, itself included
-     * @param cluster empty if it belongs to none
-     * @param referenceClusterId the cluster id in state that a master of SeaweedFS left beside it; empty for none
-     * @param bootstrap true if it was started with the option that a majority of the peers may found a cluster
-     * @param endorsement the founding that it endorses, perhaps its own; empty for none
+     * @param peers the masters in its {@code -peers}, including itself
+     * @param cluster its cluster, or empty if it has none
+     * @param seaweedClusterId the cluster id from state left by a SeaweedFS master, or empty if none
+     * @param bootstrap whether it was started with the option that lets a majority of the peers create a cluster
+     * @param endorsement the bootstrap attempt that it endorses, possibly its own, or empty if none
      */
     record MasterStatus(
             MasterMember self, List<ServerAddress> peers, Optional<Known> cluster, String referenceClusterId, long referenceVolumeId,
@@ -53,7 +53,7 @@ public final class BootstrapDecision {
             return new MasterStatus(self, peers, cluster, referenceClusterId, referenceVolumeId, bootstrap, given);
         }
 
-        /** The status after founding that cluster, before it has a leader. */
+        /** Returns the status after creating the given cluster, before a leader is elected. */
         MasterStatus founding(StoredIdentity.Cluster founded) {
             Known known = new Known(founded.group(), founded.clusterId(), founded.founders(), Optional.empty(), 0);
             return new MasterStatus(
@@ -64,47 +64,47 @@ public final class BootstrapDecision {
     /**
      * A cluster that a master belongs to.
      *
-     * @param leader empty if that master knows no leader
+     * @param leader the leader, or empty if that master knows of none
      */
     record Known(UUID group, String clusterId, List<MasterMember> members, Optional<ServerAddress> leader, long term) {}
 
-    /** The next step of a master without a cluster. */
+    /** The next step for a master without a cluster. */
     sealed interface Step {
         /**
-         * Ask the others again soon.
+         * Poll the other masters again shortly.
          *
-         * @param reason for people: who is missing, or what differs and how to solve it
+         * @param reason a user-facing description of which masters are missing, or what differs and how to fix it
          */
         record Wait(String reason) implements Step {}
 
-        /** Endorse itself as the founder of a new group, and ask again at once. */
+        /** Endorse itself as the founder of a new group, and poll again immediately. */
         record Propose() implements Step {}
 
-        /** Withdraw the own endorsement, because it has ended, and ask again at once. */
+        /** Withdraw its endorsement, which is no longer valid, and poll again immediately. */
         record Drop(String reason) implements Step {}
 
         /**
-         * Found a cluster of these members, who all endorsed this founding.
+         * Create a cluster from these members, all of which endorsed this attempt.
          *
-         * @param clusterId empty to generate one
+         * @param clusterId the cluster id, or empty to generate one
          */
         record Found(UUID group, List<MasterMember> members, String clusterId, long referenceVolumeId) implements Step {}
 
-        /** Join the cluster as one of its founders. */
+        /** Join the cluster as a founding member. */
         record Belong(UUID group, List<MasterMember> members, String clusterId, long referenceVolumeId) implements Step {}
 
-        /** Ask a single master to become the first of several; then ask the others again. */
+        /** Request that a single master convert to a multi-master cluster, then poll again. */
         record AskSingle(ServerAddress single) implements Step {}
 
-        /** Ask the leader to be added to the cluster. */
+        /** Request that the leader add this master to the cluster. */
         record AskLeader(UUID group, ServerAddress leader) implements Step {}
     }
 
     /**
-     * True if the leader of the group reports that this master is not a member. Other masters do not count, because they may
-     * have missed the last change of members.
+     * Returns whether the group's leader reports that this master is not a member. Other masters are ignored, because
+     * they may have missed the latest membership change.
      *
-     * @param term the highest term that this master knows; the leader of an earlier term may have been replaced
+     * @param term the highest term known to this master; a leader from an earlier term may be stale
      */
     static boolean isRemoved(MasterMember self, UUID group, long term, Collection<MasterStatus> answers) {
         return answers.stream().anyMatch(answer -> answer.cluster()
@@ -114,7 +114,10 @@ public final class BootstrapDecision {
                 .isPresent());
     }
 
-    /** The masters that belong to another cluster than this group, as text for people. Two clusters never merge by themselves. */
+    /**
+     * Returns user-facing descriptions of the masters that belong to a different cluster than this group. Clusters
+     * never merge automatically.
+     */
     static List<String> foreignMasters(UUID group, Map<ServerAddress, MasterStatus> answers) {
         return answers.entrySet().stream()
                 .filter(answer -> answer.getValue().cluster().filter(known -> !known.group().equals(group)).isPresent())
@@ -140,7 +143,7 @@ public final class BootstrapDecision {
         if (known.group().equals(NO_CONSENSUS)) {
             ServerAddress single = known.members().getFirst().address();
             if (AutomaticAdmission.isOneOfSeveral(self.self().address(), self.peers(), List.of(single))) {
-                // Two masters bear no loss, so the third has to be there before the second joins.
+                // Two masters tolerate no failure, so the third must be up before the second joins.
                 List<String> missing = self.peers().stream().filter(peer -> !peer.isSameServer(self.self().address()))
                         .filter(peer -> answers.keySet().stream().noneMatch(peer::isSameServer)).map(ServerAddress::http).toList();
                 return missing.isEmpty() ? new Step.AskSingle(single) : new Step.Wait(members + " is the only master of cluster " + known.clusterId() + ", which will expand to " + names(self.peers()) + " once all of them respond; missing " + missing);
@@ -153,16 +156,16 @@ public final class BootstrapDecision {
         return new Step.AskLeader(known.group(), known.leader().get());
     }
 
-    /** Instructions for adding another master to a cluster of a single master. */
+    /** Returns instructions for adding a master to a single-master cluster. */
     public static String joinInstructions(ServerAddress newcomer) {
         return "run cluster.raft.add -id=" + newcomer.http() + " in weed shell, or restart it with -peers listing both masters, so that it admits " + newcomer.http();
     }
 
     /**
-     * True if this master may endorse the founder. It endorses no other founder from then on.
+     * Returns whether this master may endorse the founder, after which it endorses no other.
      *
-     * @param self the current status of this master
-     * @param known the latest responses of the other masters
+     * @param self this master's current status
+     * @param known the latest responses from the other masters
      */
     static boolean endorses(MasterStatus self, Collection<MasterStatus> known, MasterStatus founder) {
         boolean proposes = founder.endorsement().filter(given -> given.founder().equals(founder.self())).isPresent();

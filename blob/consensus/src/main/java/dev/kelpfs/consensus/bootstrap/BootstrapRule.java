@@ -12,21 +12,23 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Decides how the masters of one list found a cluster, from the view of one of them. Pure.
+ * The cluster bootstrap protocol for masters that share a peer list, from one master's point of view. Has no side
+ * effects.
  *
- * <p>One master proposes itself as the founder by endorsing itself. Each other master endorses at most one founder. The founder
- * needs the endorsements of all listed masters, or of a majority if one of them was started with the option that a majority is
- * enough. Any two majorities have a master in common, and that one endorsed only one founder, so the masters of one list never
- * found two clusters.
+ * <p>One master proposes itself as the founder by endorsing itself, and every other master endorses at most one
+ * founder. The founder needs endorsements from all listed masters, or from a majority if any of them was started with
+ * the option that allows this. Any two majorities share a master, which endorsed only one founder, so one peer list can
+ * never produce two clusters.
  *
- * <p>An endorsement ends when its founder, asked after it was given, reports that it gave up: it never founds that group later.
- * It also ends when all listed masters report that they have no cluster and the founder has a new directory: then no master can
- * belong to that group. In all other cases only a person can know that the founder is lost.
+ * <p>An endorsement ends when its founder, queried after the endorsement was given, reports that it has abandoned the
+ * attempt, since it will then never create that group. It also ends when all listed masters report having no cluster
+ * and the founder has a new directory, since no master can then belong to that group. In all other cases, only an
+ * operator can know that the founder is permanently lost.
  */
 final class BootstrapRule {
     private final MasterStatus self;
     private final int listed;
-    /** The masters that responded, this one included, sorted by address. */
+    /** The masters that responded, including this one, sorted by address. */
     private final List<MasterStatus> responding = new ArrayList<>();
     private final List<ServerAddress> missing = new ArrayList<>();
     private final List<String> misnamed = new ArrayList<>();
@@ -45,7 +47,7 @@ final class BootstrapRule {
         responding.sort(Comparator.comparing(standing -> standing.self().address().http()));
     }
 
-    /** The next step of this master. */
+    /** Returns this master's next step. */
     Step next() {
         Optional<String> waitReason = differentLists().or(this::otherNames).or(this::differentClusters);
         if (waitReason.isPresent()) return new Step.Wait(waitReason.get());
@@ -77,7 +79,7 @@ final class BootstrapRule {
         return new Step.Wait("enough masters are up; " + address(founder) + " will create the cluster");
     }
 
-    /** The next step when this master has endorsed another one. */
+    /** Returns the next step after this master has endorsed another one. */
     private Step followEndorsement(Endorsement given) {
         String founder = given.founder().address().http();
         Optional<MasterStatus> answer = responding.stream()
@@ -117,7 +119,10 @@ final class BootstrapRule {
                 .map(other -> "the masters have different peer lists: " + address(self) + " has " + names(self.peers()) + ", " + address(other) + " has " + names(other.peers()) + "; start all of them with the same -peers");
     }
 
-    /** Reports masters that use another address than the one in {@code -peers}. A master under two addresses would count twice. */
+    /**
+     * Reports masters that advertise a different address than the one in {@code -peers}. A master with two addresses
+     * would be counted twice.
+     */
     private Optional<String> otherNames() {
         if (misnamed.isEmpty()) return Optional.empty();
         return Optional.of("some masters advertise a different address than the one in -peers: " + misnamed + "; use the advertised addresses in -peers, or change them with -ip");
@@ -128,7 +133,7 @@ final class BootstrapRule {
         return Optional.of("the SeaweedFS state in the masters' directories belongs to different clusters: " + mastersWithReferenceState() + "; only start masters of the same cluster together, or move the unrelated state away");
     }
 
-    /** Masters with state of SeaweedFS, by cluster id. */
+    /** Returns the masters that have SeaweedFS state, by cluster id. */
     private SortedMap<String, List<String>> mastersWithReferenceState() {
         SortedMap<String, List<String>> inherited = new TreeMap<>();
         for (MasterStatus each : responding) {
@@ -138,7 +143,7 @@ final class BootstrapRule {
         return inherited;
     }
 
-    /** Explains why no cluster is founded yet, and what to type. */
+    /** Explains why no cluster has been created yet, and what the operator can do. */
     private String waitReason() {
         StringBuilder reason = new StringBuilder(bootstrapsWithMajority()
                 ? "with -raftBootstrap, a new cluster is created once a majority of -peers (" + majority() + " of " + listed + ") responds and agrees"
@@ -158,7 +163,10 @@ final class BootstrapRule {
         return reason.toString();
     }
 
-    /** True if that master has endorsed a founder other than itself and other than this master's. */
+    /**
+     * Returns whether the given master endorsed a founder other than itself and other than the one this master
+     * endorsed.
+     */
     private boolean supportsAnother(MasterStatus one) {
         return !proposesItself(one) && one.endorsement().isPresent() && !one.endorsement().equals(self.endorsement());
     }

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the endorsement of a master without a cluster in its state directory. An endorsement is durable before it is
- * reported to another master, and its removal is durable before another one is given. One thread asks the other masters
- * and {@linkplain #decide decides}; at the same time other masters may ask this one, on any thread.
+ * Persists the endorsement of a master without a cluster in its state directory. An endorsement is durable before it is
+ * reported to another master, and its removal is durable before a new one is given. One thread polls the other masters
+ * and {@linkplain #decide decides}, while their requests may arrive concurrently on any thread.
  */
 final class BootstrapVote {
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapVote.class);
@@ -29,39 +29,43 @@ final class BootstrapVote {
     private final Path directory;
     private final RandomGenerator random;
     private final ReentrantLock lock = new ReentrantLock();
-    /** Both fields are written under the lock, after the file. */
+    /** Both fields are written under the lock, after the file has been updated. */
     private volatile StoredIdentity identity;
     private volatile MasterStatus status;
-    /** Guarded by the lock: the latest responses of the other masters. */
+    /** The latest responses from the other masters. */
     @GuardedBy("lock")
     private Collection<MasterStatus> latestResponses = List.of();
-    /** Guarded by the lock: true if this master belongs to a cluster or is about to. It endorses nobody then. */
+    /** True if this master belongs or is about to belong to a cluster, in which case it gives no endorsements. */
     @GuardedBy("lock")
     private boolean hasCluster;
 
-    /** @param status the status of the master; an endorsement is read from the directory */
+    /**
+     * Creates the vote, loading any endorsement from the directory.
+     *
+     * @param status the master's initial status
+     */
     BootstrapVote(Disk disk, Path directory, StoredIdentity identity, MasterStatus status, RandomGenerator random) throws IOException {
         this.disk = disk;
         this.directory = directory;
         this.random = random;
         this.identity = identity;
         this.hasCluster = identity.cluster().isPresent();
-        // A crash may have left an endorsement from before the founding.
+        // A crash may have left an endorsement from before the cluster was created.
         if (hasCluster) Endorsement.remove(disk, directory);
         this.status = status.with(Endorsement.read(disk, directory));
     }
 
-    /** The status that this master reports. */
+    /** Returns the status that this master reports. */
     MasterStatus status() {
         return status;
     }
 
-    /** The identity of this master. It contains the cluster as soon as that is durable. */
+    /** Returns this master's identity, which includes the cluster once that is durable. */
     StoredIdentity identity() {
         return identity;
     }
 
-    /** Sets whether this master reports that a majority is enough to found a cluster. */
+    /** Sets whether this master reports that a majority is sufficient to create a cluster. */
     void bootstrap(boolean majorityIsEnough) {
         lock.lock();
         try {
@@ -72,9 +76,9 @@ final class BootstrapVote {
     }
 
     /**
-     * Handles the introduction of another master, which may ask for an endorsement.
+     * Handles another master's introduction, which may request an endorsement.
      *
-     * @return the status of this master; it contains the endorsement if that was given
+     * @return this master's status, including the endorsement if one was given
      */
     MasterStatus handleStatus(MasterStatus other) throws IOException {
         lock.lock();
@@ -90,10 +94,10 @@ final class BootstrapVote {
     }
 
     /**
-     * Decides on the next step and does it, unless this master has endorsed a founder since it began to ask.
+     * Decides and executes the next step, unless this master has endorsed a founder since the poll began.
      *
-     * @param asked the status of this master when it began to ask
-     * @return the step that was done
+     * @param statusAtPoll this master's status when the poll began
+     * @return the step that was executed
      */
     Step decide(MasterStatus asked, Map<ServerAddress, MasterStatus> answers) throws IOException {
         lock.lock();
@@ -126,7 +130,7 @@ final class BootstrapVote {
             }
             case Step.Belong(var group, var members, var clusterId, var referenceVolumeId) ->
                     join(new StoredIdentity.Cluster(group, members, clusterId, referenceVolumeId));
-            // Writes the identity first, so that this master can receive the log as soon as the leader adds it.
+            // Write the identity first, so that this master can receive the log as soon as the leader adds it.
             case Step.AskLeader(var group, var _) -> join(new StoredIdentity.Cluster(group, List.of(), "", 0));
         }
     }
@@ -142,13 +146,13 @@ final class BootstrapVote {
         StoredIdentity member = new StoredIdentity(identity.incarnation(), Optional.of(cluster));
         member.write(disk, directory);
         identity = member;
-        // Reports the new cluster to the other founders at once, so that all open their logs at the same time. A master that
-        // still has to be added keeps its old status: its endorsement must not look withdrawn.
+        // Report the new cluster to the other founders immediately, so that all open their logs at the same time. A
+        // master that has yet to be added keeps its old status, so that its endorsement does not look withdrawn.
         if (!cluster.founders().isEmpty()) status = status.founding(cluster);
         Endorsement.remove(disk, directory);
     }
 
-    /** A random UUID, version 4. */
+    /** Returns a random version 4 UUID. */
     UUID randomId() {
         long high = (random.nextLong() & 0xffff_ffff_ffff_0fffL) | 0x4000L;
         long low = (random.nextLong() & 0x3fff_ffff_ffff_ffffL) | 0x8000_0000_0000_0000L;

@@ -34,20 +34,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks all known masters for their status until it is clear which cluster this master belongs to, and writes that to
- * disk. One thread calls {@link #run}; all threads may query what it waits for.
+ * Polls all known masters until it is clear which cluster this master belongs to, and persists the result. One thread
+ * calls {@link #run}; any thread may query the wait reason.
  */
 public final class ClusterDiscovery {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterDiscovery.class);
     private static final Duration PAUSE = Duration.ofMillis(100);
-    /** Pause between two requests to join while an administrator has to act. */
+    /** Interval between join requests while administrator action is required. */
     private static final Duration ADMINISTRATOR_PAUSE = Duration.ofSeconds(1);
     private static final Duration CALL_LIMIT = Duration.ofSeconds(1);
     private static final Duration JOIN_LIMIT = Duration.ofSeconds(20);
     private static final int MAX_MASTERS = 64;
     /**
-     * How long to listen for volume servers before a majority may found a cluster. Volume servers retry an unreachable master
-     * every 200 ms, so those of a cluster that this master lost are heard within this time.
+     * How long to listen for volume servers before a majority may create a cluster. Volume servers retry an unreachable
+     * master every 200 ms, so those of a cluster whose state this master lost will connect within this time.
      */
     private static final Duration LISTEN_TIME = Duration.ofSeconds(2);
 
@@ -58,19 +58,22 @@ public final class ClusterDiscovery {
     private final List<ServerAddress> peers;
     private final boolean bootstrap;
     private final Ticker ticker;
-    /** By HTTP address: the masters in {@code -peers}, and the members that other masters reported. */
+    /** The masters in {@code -peers} and the members reported by other masters, keyed by HTTP address. */
     private final Map<String, ServerAddress> masters = new ConcurrentHashMap<>();
     private volatile String waitsFor = "the other masters have not responded yet";
     private volatile boolean needsAdministrator;
-    /** The cluster id of a volume server that looks for its leader here; empty if there was none. */
+    /** The cluster id of a volume server that contacted this master in search of its leader, or empty if none has. */
     private volatile String clusterInUse = "";
     private volatile List<ServerAddress> members = List.of();
 
     /**
-     * @param directory where the identity is stored
-     * @param bootstrap true if a majority of the peers may found a cluster, unless a volume server already belongs to one
-     * @param inherited state that a master of SeaweedFS left beside the directory
-     * @param threads for calls to other masters; owned by the caller
+     * Creates the discovery.
+     *
+     * @param directory the directory in which the identity is stored
+     * @param bootstrap whether a majority of the peers may create a cluster, unless a volume server already belongs to
+     *     one
+     * @param inherited state left next to the directory by a SeaweedFS master
+     * @param threads runs calls to other masters; owned by the caller
      */
     public ClusterDiscovery(
             Disk disk, Path directory, StoredIdentity identity, ServerAddress address, List<ServerAddress> peers, boolean bootstrap,
@@ -90,7 +93,7 @@ public final class ClusterDiscovery {
         peers.forEach(this::learn);
     }
 
-    /** Adds masters to ask. */
+    /** Adds masters to poll. */
     public void learn(List<ServerAddress> others) {
         others.forEach(this::learn);
     }
@@ -99,15 +102,15 @@ public final class ClusterDiscovery {
         if (masters.size() < MAX_MASTERS) masters.putIfAbsent(master.http(), master);
     }
 
-    /** The status that this master reports while it belongs to no cluster. */
+    /** Returns the status that this master reports while it has no cluster. */
     public Introduction introduction() {
         return MasterStatusMessages.message(vote.status());
     }
 
     /**
-     * Handles the introduction of another master, which may ask for an endorsement.
+     * Handles another master's introduction, which may request an endorsement.
      *
-     * @return the introduction of this master after that
+     * @return this master's resulting introduction
      */
     public Introduction handleIntroduction(Introduction other) {
         if (!other.hasEndorsement()) return introduction();
@@ -122,40 +125,42 @@ public final class ClusterDiscovery {
     }
 
     /**
-     * Notes that a volume server of this cluster looks for its leader here. Masters that are down may belong to that cluster,
-     * so no new one is founded without them.
+     * Records that a volume server of the given cluster is looking for its leader here. Offline masters may belong to
+     * that cluster, so no new one is created without them.
      */
     public void noteClusterInUse(String clusterId) {
         clusterInUse = clusterId;
     }
 
-    /** What this master waits for, as text for people. */
+    /** Returns a user-facing description of what this master is waiting for. */
     public String waitReason() {
         return waitsFor;
     }
 
-    /** True if the leader adds this master only after an administrator's command. */
+    /** Returns whether the leader requires an administrator's command to add this master. */
     public boolean needsAdmission() {
         return needsAdministrator;
     }
 
-    /** The members of the cluster as other masters reported them; the masters in {@code -peers} before that. */
+    /**
+     * Returns the cluster members reported by other masters, or the masters in {@code -peers} until there is a report.
+     */
     public List<ServerAddress> masters() {
         return members.isEmpty() ? peers : members;
     }
 
     /**
-     * Asks the masters whether this one was removed from its cluster. Only the leader's response counts.
+     * Queries whether this master has been removed from its cluster. Only the leader's response counts.
      *
-     * @param known masters to ask besides those in {@code -peers}
-     * @param term the highest term that this master knows
+     * @param known masters to query in addition to those in {@code -peers}
+     * @param term the highest term known to this master
      */
     public boolean isRemoved(UUID group, long term, List<MasterMember> known) throws InterruptedException {
         known.forEach(member -> learn(member.address()));
         return BootstrapDecision.isRemoved(member(), group, term, ask(vote.status()).values());
     }
 
-    /** Searches until this master belongs to a cluster. The returned identity is durable. */
+    /** Polls until this master belongs to a cluster. The returned identity is durable. */
     public StoredIdentity run() throws IOException, InterruptedException {
         long start = ticker.nanos();
         while (vote.identity().cluster().isEmpty()) {
@@ -183,7 +188,7 @@ public final class ClusterDiscovery {
     }
 
     /**
-     * Asks the leader to add this master until it is a member.
+     * Sends join requests to the leader until this master is a member.
      *
      * @param isMember checked before every attempt
      */
@@ -215,7 +220,10 @@ public final class ClusterDiscovery {
         LOG.info("This master has not joined a cluster yet: {}", reason);
     }
 
-    /** Masters in {@code -peers} that belong to another cluster than this group, with its id, as text for people. */
+    /**
+     * Returns user-facing descriptions, with cluster ids, of the masters in {@code -peers} that belong to a different
+     * cluster than this group.
+     */
     public List<String> foreignMasters(UUID group) throws InterruptedException {
         Map<ServerAddress, MasterStatus> answers = introduce(vote.status().with(Optional.empty()));
         answers.keySet().removeIf(asked -> peers.stream().noneMatch(asked::isSameServer));
@@ -273,7 +281,7 @@ public final class ClusterDiscovery {
         return vote.status().self();
     }
 
-    /** A random UUID, version 4. */
+    /** Returns a random version 4 UUID. */
     public UUID randomId() {
         return vote.randomId();
     }

@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The promise of a master without a cluster to take part in one founding and in no other. It is stored in the file
- * {@code endorsement} of the state directory before it is given, and stays there until the master belongs to a cluster. A
- * founder endorses itself first.
+ * A promise by a master without a cluster to take part in exactly one bootstrap attempt. It is persisted in the state
+ * directory's {@code endorsement} file before it is given, and kept until the master belongs to a cluster. A founder
+ * endorses itself first.
  *
- * @param founder the master that may found the cluster
- * @param group the log that the founder would start; every attempt to found has its own
+ * @param founder the master that may create the cluster
+ * @param group the log that the founder would start; unique per attempt
  */
 public record Endorsement(MasterMember founder, UUID group) {
     private static final long MAGIC = 0x4B454C50454E444FL;
@@ -37,9 +37,9 @@ public record Endorsement(MasterMember founder, UUID group) {
     }
 
     /**
-     * Reads the endorsement in a state directory, if there is one.
+     * Reads the endorsement from a state directory, if there is one.
      *
-     * @throws CorruptStateException if the file is damaged
+     * @throws CorruptStateException if the file is corrupt
      */
     public static Optional<Endorsement> read(Disk disk, Path directory) throws IOException {
         Path file = directory.resolve(FILE);
@@ -53,7 +53,7 @@ public record Endorsement(MasterMember founder, UUID group) {
         }
     }
 
-    /** Writes the endorsement in place of an older one; durable on return. */
+    /** Writes the endorsement, replacing any previous one. Durable on return. */
     void write(Disk disk, Path directory) throws IOException {
         ChecksummedFile.write(disk, directory.resolve(FILE), MAGIC, message().toByteArray());
     }
@@ -66,7 +66,11 @@ public record Endorsement(MasterMember founder, UUID group) {
         disk.syncDirectory(directory);
     }
 
-    /** @throws IllegalArgumentException if an id cannot be read, or a newer release wrote it */
+    /**
+     * Parses an endorsement message.
+     *
+     * @throws IllegalArgumentException if an id is malformed, or a newer release wrote it
+     */
     static Endorsement of(FoundingEndorsement message) {
         if (message.getVersion() != VERSION) {
             throw new IllegalArgumentException("the endorsement has version " + message.getVersion() + ", but this release supports " + VERSION + "; run the release that wrote it, or a newer one");
@@ -80,7 +84,8 @@ public record Endorsement(MasterMember founder, UUID group) {
     }
 
     /**
-     * Explains how a person can withdraw the endorsement when the founder never comes back, and what the risk is.
+     * Explains how an operator can withdraw the endorsement if the founder is permanently lost, and the risk of doing
+     * so.
      *
      * @param endorser the master that gave the endorsement
      */

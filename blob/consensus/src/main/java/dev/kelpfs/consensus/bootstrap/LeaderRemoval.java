@@ -15,8 +15,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Removes a master that led until now: its successor does it. A leader must not remove itself. The Raft library closes it while it holds a
- * lock, and waits for writes that need this lock; one write at the wrong moment, and the master hangs for ever.
+ * Removes a former leader through its successor. A leader must not remove itself: the Raft library would close it while
+ * holding a lock and wait for writes that need the same lock, so one badly timed write would deadlock the master.
  */
 final class LeaderRemoval {
     private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -31,9 +31,10 @@ final class LeaderRemoval {
     }
 
     /**
-     * Asks the new leader until the master is no member any more. The new leader refuses while it is not ready.
+     * Retries the removal on the new leader until the master is no longer a member. The new leader rejects it until it
+     * is ready.
      *
-     * @throws IOException if that takes too long
+     * @throws IOException on timeout
      */
     void ask(ServerAddress leader, ServerAddress removed) throws IOException {
         long start = ticker.nanos();

@@ -14,14 +14,18 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Streams the current leader to all clients that watch it: at once after every change, and once a second, or less often if there are many,
- * for servers that cannot reach the leader. One thread sends. A client that does not read misses repetitions only. Safe for all threads.
+ * Streams the current leader to all watchers. The view is sent immediately after every change, and repeated once a
+ * second (less often with many watchers) for servers that cannot reach the leader. A single thread sends, and a stalled
+ * client misses only repeats. Thread-safe.
  */
 public final class LeaderWatchStreams implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    /** Each is a packet of its own, which costs the leader of a large cluster as much as a heartbeat. */
+    /** Each repeat is a separate packet, which costs the leader of a large cluster as much as a heartbeat. */
     private static final int MAX_REPEATED_PER_SECOND = 100;
-    /** Volume servers take a cluster that is silent for half a minute for lost, and may follow another one. */
+    /**
+     * Caps the repeat interval, because volume servers consider a cluster lost after 30 seconds of silence and may
+     * follow another one.
+     */
     private static final int MAX_PAUSES = 10;
     private static final int MAX_STREAMS = 20_000;
 
@@ -30,11 +34,14 @@ public final class LeaderWatchStreams implements AutoCloseable {
     private final Thread sender = Thread.ofVirtual().name("kelp-master-leader-streams").unstarted(this::send);
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition wake;
-    /** Guarded by {@link #lock}. */
     @GuardedBy("lock")
     private boolean changed;
 
-    /** @param view supplies the current leader and members */
+    /**
+     * Creates the streams.
+     *
+     * @param view supplies the current leader and members
+     */
     public LeaderWatchStreams(Supplier<LeaderView> view, Ticker ticker) {
         this.view = view;
         this.wake = ticker.newCondition(lock);
@@ -44,7 +51,7 @@ public final class LeaderWatchStreams implements AutoCloseable {
         sender.start();
     }
 
-    /** Sends the view soon, because the leader may have changed. */
+    /** Schedules the view to be sent, because the leader may have changed. */
     public void changed() {
         lock.lock();
         try {
@@ -81,7 +88,7 @@ public final class LeaderWatchStreams implements AutoCloseable {
         }
     }
 
-    /** Waits until there is a change, or until it is time to repeat the view. */
+    /** Blocks until there is a change, or the view is due to be repeated. */
     @SuppressWarnings("WaitNotInLoop") // A spurious wakeup only repeats the view early.
     private void pause() throws InterruptedException {
         lock.lockInterruptibly();
@@ -94,7 +101,7 @@ public final class LeaderWatchStreams implements AutoCloseable {
         }
     }
 
-    /** The time between two repetitions. */
+    /** Returns the repeat interval for the given number of streams. */
     static Duration pause(int streams) {
         return Duration.ofNanos(PAUSE.toNanos() * Math.clamp(streams / MAX_REPEATED_PER_SECOND, 1, MAX_PAUSES));
     }

@@ -8,7 +8,7 @@ import dev.kelpfs.wire.kelp.Introduction;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Converts the status of a master to its message and back. */
+/** Converts between a master's status and its protobuf message. */
 final class MasterStatusMessages {
     private MasterStatusMessages() {}
 
@@ -31,7 +31,11 @@ final class MasterStatusMessages {
         return message.build();
     }
 
-    /** @throws IllegalArgumentException if an address or id cannot be read */
+    /**
+     * Parses a status message.
+     *
+     * @throws IllegalArgumentException if an address or id is malformed
+     */
     static MasterStatus status(Introduction message) {
         Optional<Known> cluster = !message.getHasState() ? Optional.empty() : Optional.of(new Known(
                 UUID.fromString(message.getGroupId()),

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** The gRPC service {@code kelp_pb.Masters}. Safe for all threads. */
+/** The {@code kelp_pb.Masters} gRPC service. Thread-safe. */
 public final class MastersService extends MastersImplBase {
     private final UnaryOperator<Introduction> introduction;
     private final BiFunction<MasterMember, List<ServerAddress>, JoinResponse> admission;
@@ -37,21 +37,31 @@ public final class MastersService extends MastersImplBase {
     private final Administration administration;
     private final Consumer<String> clustersInUse;
 
-    /** What administrators ask of the leader. The exceptions say why it was refused; all calls may wait. */
+    /** Administrative operations on the leader. Exceptions carry the rejection reason. All calls may block. */
     public interface Administration {
-        /** Removes a volume server or a filer that is gone for good. @return the number of volumes that it had */
+        /**
+         * Removes a permanently lost volume server or filer.
+         *
+         * @return the number of volumes that it held
+         */
         int forget(ForgetServerRequest request) throws IOException, InterruptedException;
 
-        /** Changes how the masters repair by themselves. @return what is in effect now, for people */
+        /**
+         * Changes the automatic repair settings.
+         *
+         * @return a user-facing description of the settings now in effect
+         */
         String changeRepairs(ChangeRepairsRequest request) throws IOException, InterruptedException;
     }
 
     /**
-     * @param introduction returns this master's introduction for that of another master; may write to disk
-     * @param admission adds a master that was started with these peers, or returns the reason for a refusal; may wait
-     * @param failedWrites receives clients' reports; must be quick
-     * @param health reports the problems that this master knows of; does not wait for others
-     * @param clustersInUse receives the cluster id of every volume server that looks for its leader; must be quick
+     * Creates the service.
+     *
+     * @param introduction responds to another master's introduction with this master's; may write to disk
+     * @param admission adds a master that was started with the given peers, or returns the rejection reason; may block
+     * @param failedWrites receives client reports; must be fast
+     * @param health reports the problems known to this master, without contacting others
+     * @param clustersInUse receives the cluster id of every volume server that is looking for its leader; must be fast
      */
     public MastersService(
             UnaryOperator<Introduction> introduction, BiFunction<MasterMember, List<ServerAddress>, JoinResponse> admission,

@@ -3,31 +3,31 @@ package dev.kelpfs.consensus.bootstrap;
 import dev.kelpfs.core.ServerAddress;
 import java.io.IOException;
 
-/** Changes of members and leader that an administrator asks for. They wait, and work on the leader only. Safe for all threads. */
+/** Administrator-requested membership and leadership changes. Calls block and only work on the leader. Thread-safe. */
 public interface MemberChanges {
     /**
-     * Adds the master at this address. It must be running with {@code -peers} that name this cluster, and asks to join by
-     * itself.
+     * Adds the master at this address. It must be running with {@code -peers} that point to this cluster, and sends the
+     * join request itself.
      *
-     * @throws IOException if it is not a member within the limit; the message says what to do
+     * @throws IOException if it does not join in time; the message includes a remedy
      */
     void add(ServerAddress address) throws IOException, InterruptedException;
 
     /**
      * Removes a member.
      *
-     * @throws IOException if there is no such member, or the others did not agree
+     * @throws IOException if there is no such member, or the change was not committed
      */
     void remove(ServerAddress address) throws IOException;
 
     /**
-     * Transfers leadership to this member.
+     * Transfers leadership to the given member.
      *
      * @return the new leader
-     * @throws IOException if there is no such member, or it does not lead in time
+     * @throws IOException if there is no such member, or it does not become leader in time
      */
     ServerAddress transferTo(ServerAddress address) throws IOException;
 
-    /** Transfers leadership to any other member that responds. */
+    /** Transfers leadership to any other responsive member. */
     ServerAddress transfer() throws IOException;
 }

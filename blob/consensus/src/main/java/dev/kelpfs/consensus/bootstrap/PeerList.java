@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Reads {@code -peers}, the list of all masters, and adds this master. */
+/** Builds the list of all masters from {@code -peers} and this master's address. */
 public final class PeerList {
     private PeerList() {}
 
     /**
-     * All masters sorted by address, including this one.
+     * Returns all masters, including this one, sorted by address.
      *
-     * @param self the address that this master uses for itself
-     * @param given from the command line; may leave this master out
-     * @param resolver the IP addresses of a host; empty if it cannot be resolved
-     * @throws IllegalArgumentException if an entry is this master under another name; the message says which spelling to use
+     * @param self this master's advertised address
+     * @param given the peers from the command line, which may omit this master
+     * @param resolver returns a host's IP addresses, or none if it cannot be resolved
+     * @throws IllegalArgumentException if an entry is an alias of this master; the message states which name to use
      */
     public static List<ServerAddress> of(ServerAddress self, List<ServerAddress> given, Function<String, Set<String>> resolver) {
         List<ServerAddress> all = new ArrayList<>();

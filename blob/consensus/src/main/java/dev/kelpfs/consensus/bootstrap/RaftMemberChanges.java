@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Changes the members and the leader of a cluster with a replicated log. */
+/** Changes the membership and leader of a Raft cluster. */
 public final class RaftMemberChanges implements MemberChanges {
     private static final Duration JOIN_LIMIT = Duration.ofSeconds(20);
     private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(3);
@@ -26,7 +26,11 @@ public final class RaftMemberChanges implements MemberChanges {
     private final Ticker ticker;
     private final LeaderRemoval leaderRemoval;
 
-    /** @param log throws if this master belongs to no cluster yet */
+    /**
+     * Creates the handler.
+     *
+     * @param log supplies the log; throws if this master does not belong to a cluster yet
+     */
     public RaftMemberChanges(
             Supplier<RaftLog> log, AutomaticAdmission admission, ServerAddress self, RpcChannels channels, Ticker ticker) {
         this.log = log;
@@ -64,8 +68,8 @@ public final class RaftMemberChanges implements MemberChanges {
             leaderRemoval.ask(transfer(), self);
             return;
         }
-        // Commits the removal first, so that the master cannot rejoin by itself in between. If only this step succeeds, the
-        // master remains a member.
+        // Commit the removal first, so that the master cannot rejoin automatically in between. If only this step
+        // succeeds, the master remains a member.
         CommitWaiter.now(log.get(), StateCommands.masterRemoved(removed.getFirst().address()), "failed to remove " + address.http());
         List<MasterMember> after = new ArrayList<>(before);
         after.removeAll(removed);

@@ -20,19 +20,19 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Turns a single master into the first member of a cluster that others can join. */
+/** Converts a standalone master into the first member of a Raft cluster that others can join. */
 public final class StandaloneToRaftMigration {
-    /** Elections of a single member are quick; this limit is for a machine that stalls. */
+    /** Single-member elections are fast; this timeout only covers a stalled host. */
     private static final Duration ELECTION_LIMIT = Duration.ofSeconds(30);
     private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(2);
 
     private StandaloneToRaftMigration() {}
 
     /**
-     * Copies the state into a log of which this master is the only member, and reads it back to compare.
+     * Copies the state into a log whose only member is this master, then reads it back to verify it.
      *
-     * @param log empty and open
-     * @throws IOException if the copy is not complete
+     * @param log an open, empty log
+     * @throws IOException if the copy is incomplete
      */
     public static void fill(RaftLog log, MasterSnapshot state) throws IOException {
         awaitLeadership(log);
@@ -60,10 +60,10 @@ public final class StandaloneToRaftMigration {
     }
 
     /**
-     * Checks that a master can be added, before anything is changed for it.
+     * Verifies that a master can be added, before anything is changed.
      *
-     * @param clusterId the cluster of this master
-     * @throws IOException if it does not respond, or belongs to another cluster; the message says what to do
+     * @param clusterId this master's cluster id
+     * @throws IOException if it does not respond or belongs to another cluster; the message includes a remedy
      */
     public static void check(RpcChannels channels, ServerAddress newcomer, ServerAddress self, String clusterId) throws IOException {
         try {

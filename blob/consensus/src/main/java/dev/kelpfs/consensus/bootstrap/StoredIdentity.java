@@ -14,11 +14,11 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
- * The identity of a master. It is stored in the file {@code identity} of the state directory, which is replaced as a whole when
- * the master joins a cluster.
+ * A master's identity, stored in the state directory's {@code identity} file. The whole file is replaced when the
+ * master joins a cluster.
  *
  * @param incarnation identifies the state directory; a new directory gets a new one
- * @param cluster empty until it belongs to one
+ * @param cluster the cluster, or empty until the master belongs to one
  */
 public record StoredIdentity(String incarnation, Optional<Cluster> cluster) {
     private static final long MAGIC = 0x4B454C504D494459L;
@@ -27,12 +27,12 @@ public record StoredIdentity(String incarnation, Optional<Cluster> cluster) {
     private static final String FILE = "identity";
 
     /**
-     * The cluster of a master.
+     * The cluster that a master belongs to.
      *
-     * @param group id of the cluster's log
-     * @param founders empty for a master that was added later
-     * @param clusterId the id that the first leader gives the cluster; empty if this master was added later
-     * @param referenceVolumeId masters of SeaweedFS gave out volume ids up to this one
+     * @param group the id of the cluster's log
+     * @param founders the founding members; empty for a master that was added later
+     * @param clusterId the id that the first leader assigns to the cluster; empty for a master that was added later
+     * @param seaweedVolumeId the highest volume id allocated by SeaweedFS masters
      */
     public record Cluster(UUID group, List<MasterMember> founders, String clusterId, long referenceVolumeId) {
         public Cluster {
@@ -40,13 +40,13 @@ public record StoredIdentity(String incarnation, Optional<Cluster> cluster) {
         }
     }
 
-    /** True if the directory belongs to a master in a cluster of several. */
+    /** Returns whether the directory belongs to a member of a Raft cluster. */
     public static boolean isClusterMember(Disk disk, Path directory) throws IOException {
         Path file = directory.resolve(FILE);
         return disk.exists(file) && read(disk, file).cluster.isPresent();
     }
 
-    /** Reads the identity, or creates a new one that is durable on return. */
+    /** Reads the identity, or creates and durably stores a new one. */
     public static StoredIdentity open(Disk disk, Path directory, RandomGenerator random) throws IOException {
         Path file = directory.resolve(FILE);
         if (disk.exists(file)) return read(disk, file);
@@ -55,7 +55,7 @@ public record StoredIdentity(String incarnation, Optional<Cluster> cluster) {
         return created;
     }
 
-    /** Returns an identity with a new incarnation, which knows the cluster but was never a member of it. */
+    /** Returns an identity with a new incarnation that knows the cluster but has never been a member. */
     public StoredIdentity withoutMembership(RandomGenerator random) {
         return new StoredIdentity(incarnation(random), cluster.map(known -> new Cluster(known.group, List.of(), "", 0)));
     }

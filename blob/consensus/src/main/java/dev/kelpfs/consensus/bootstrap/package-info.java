@@ -1,8 +1,7 @@
 /**
- * Founds clusters, and finds the cluster that a master belongs to. Start at
- * {@link dev.kelpfs.consensus.bootstrap.ClusterDiscovery}, which asks the other masters.
- * {@link dev.kelpfs.consensus.bootstrap.BootstrapDecision} decides on the next step, {@code BootstrapRule} chooses the founder of
- * a new cluster, and {@code BootstrapVote} stores what this master has promised.
+ * Cluster creation and discovery. Start with {@link dev.kelpfs.consensus.bootstrap.ClusterDiscovery}, which polls the
+ * other masters. {@link dev.kelpfs.consensus.bootstrap.BootstrapDecision} decides the next step, {@code BootstrapRule}
+ * chooses the founder of a new cluster, and {@code BootstrapVote} persists this master's endorsement.
  */
 @NullMarked
 package dev.kelpfs.consensus.bootstrap;

@@ -14,20 +14,21 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives a cluster its identity when a master starts without one. */
+/** Assigns a cluster id when a master starts without one. */
 public final class ClusterBootstrap {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
-    /** Volume ids that SeaweedFS may have given out after its last snapshot. */
+    /** Safety margin for volume ids that SeaweedFS may have allocated after its last snapshot. */
     private static final int UNSEEN_VOLUME_IDS = 1000;
     private static final String FAILURE = "failed to create the cluster";
 
     private ClusterBootstrap() {}
 
     /**
-     * Bootstraps the cluster if the log holds none. Continues after the ids of a master of SeaweedFS, if there was one.
+     * Bootstraps the cluster if the log has none, continuing after the ids allocated by a previous SeaweedFS master, if
+     * any.
      *
-     * @param directory {@code <mdir>/m<port>}, where a master of SeaweedFS may have left its state
-     * @return true if the cluster was founded now, false if it existed before
+     * @param directory {@code <mdir>/m<port>}, where a SeaweedFS master may have left its state
+     * @return true if the cluster was just created, false if it already existed
      */
     static boolean found(StateLog log, Disk disk, Path directory, RandomGenerator random) throws IOException {
         if (!log.read(MasterState::clusterId).isEmpty()) return false;
@@ -38,13 +39,15 @@ public final class ClusterBootstrap {
     }
 
     /**
-     * @param highest volume ids up to this one were given out by SeaweedFS
-     * @return true if the cluster was founded now, false if it existed before
+     * Bootstraps the cluster with the given id if the log has none.
+     *
+     * @param highest the highest volume id allocated by SeaweedFS
+     * @return true if the cluster was just created, false if it already existed
      */
     public static boolean found(StateLog log, String clusterId, long highest) throws IOException {
         if (!log.read(MasterState::clusterId).isEmpty()) return false;
-        // Commits the volume ids first. After a crash in between, the cluster has no id yet, so the next start repeats both
-        // steps.
+        // Commit the volume ids first. After a crash in between, the cluster still has no id, so the next start repeats
+        // both steps.
         if (highest > 0) {
             CommitWaiter.now(log, StateCommands.reserveVolumeIds(UNSEEN_VOLUME_IDS, highest), FAILURE);
             LOG.info("Imported the SeaweedFS master state: cluster {}, new volume ids start above {}",
@@ -54,7 +57,7 @@ public final class ClusterBootstrap {
         return true;
     }
 
-    /** A random UUID, version 4. */
+    /** Returns a random version 4 UUID. */
     private static String randomId(RandomGenerator random) {
         long high = (random.nextLong() & 0xffff_ffff_ffff_0fffL) | 0x4000L;
         long low = (random.nextLong() & 0x3fff_ffff_ffff_ffffL) | 0x8000_0000_0000_0000L;

@@ -12,18 +12,20 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What this master reports about itself, its leader and its cluster. Safe for all threads; nothing here waits for long. */
+/** This master's view of itself, its leader and its cluster. Thread-safe; no method blocks for long. */
 public final class LeadershipStatus {
     private final StateLog log;
     private final Ticker ticker;
     private final String remark;
     private final long startedNanos;
-    /** Written a second time when the real ports are known. */
+    /** Updated once the bound ports are known. */
     private volatile ServerAddress address;
 
     /**
-     * @param address own address
-     * @param remark a warning about the settings, as text for people; empty for none
+     * Creates the status.
+     *
+     * @param address this master's address
+     * @param warning a user-facing warning about the settings, or empty if none
      */
     public LeadershipStatus(StateLog log, ServerAddress address, Ticker ticker, String remark) {
         this.remark = remark;
@@ -34,8 +36,8 @@ public final class LeadershipStatus {
     }
 
     /**
-     * True if this master leads. A single master that cannot write its state any more still counts, because the ids that it has
-     * reserved stay valid.
+     * Returns whether this master is the leader. A standalone master that can no longer write its state still counts,
+     * because the ids it has reserved remain valid.
      */
     public boolean leads() {
         return switch (log.leadership()) {
@@ -45,7 +47,7 @@ public final class LeadershipStatus {
         };
     }
 
-    /** The address of the leader, if one is known. */
+    /** Returns the leader's address, if known. */
     public Optional<ServerAddress> leader() {
         if (leads()) return Optional.of(address);
         return log.leadership() instanceof Leadership.Following(var _, var leader) ? leader : Optional.empty();
@@ -55,22 +57,22 @@ public final class LeadershipStatus {
         return log.leadership().term();
     }
 
-    /** Called when the real ports are known. */
+    /** Updates the address once the bound ports are known. */
     public void setListenAddress(ServerAddress bound) {
         address = bound;
     }
 
-    /** Why the state cannot be changed any more; empty if it can. */
+    /** Returns the reason that the state can no longer be modified, or the empty string if it can. */
     public String failure() {
         return log.leadership() instanceof Leadership.Failed(var _, var reason) ? reason : "";
     }
 
-    /** A warning about the settings, as text for people; empty for none. */
+    /** Returns a user-facing warning about the settings, or the empty string if there is none. */
     public String remark() {
         return remark;
     }
 
-    /** How long this master has been the leader. */
+    /** Returns how long this master has been the leader. */
     public Duration leaderAge() {
         return ticker.since(startedNanos);
     }
@@ -79,12 +81,12 @@ public final class LeadershipStatus {
         return address;
     }
 
-    /** The replication progress of all masters; empty if this is the only one. */
+    /** Returns the replication progress of all masters, or an empty list for a standalone master. */
     public List<MemberProgress> masters() {
         return log.progress();
     }
 
-    /** Servers that are down and have or had volumes. */
+    /** Returns the servers that are down and hold or used to hold volumes. */
     public List<DownServer> down() {
         return log.read(state -> state.registry().nodes().stream()
                 .filter(node -> !node.getUp())
@@ -96,12 +98,12 @@ public final class LeadershipStatus {
     /**
      * A server that is down.
      *
-     * @param since by the wall clock of the leader that noticed it
-     * @param volumes number of its volumes, as far as known
+     * @param since when it went down, by the wall clock of the leader that detected it
+     * @param volumes its last known number of volumes
      */
     public record DownServer(String url, String dataCenter, String rack, Instant since, int volumes) {}
 
-    /** Servers that are up and run without some of their volumes. */
+    /** Returns the servers that are up but missing some of their volumes. */
     public List<IncompleteServer> incomplete() {
         return log.read(state -> state.registry().nodes().stream()
                 .filter(node -> node.getUp() && !state.registry().missing(node.getId()).isEmpty())
@@ -110,13 +112,13 @@ public final class LeadershipStatus {
     }
 
     /**
-     * A server that had volumes and does not report them any more, though nobody deleted them.
+     * A server that no longer reports some of its volumes, although they were not deleted.
      *
-     * @param missing at least one
+     * @param missing the missing volumes, at least one
      */
     public record IncompleteServer(String url, List<MissingVolume> missing) {}
 
-    /** The id of the cluster, which dashboards call the topology id. */
+    /** Returns the cluster id, which dashboards call the topology id. */
     public String clusterId() {
         return log.read(MasterState::clusterId);
     }

@@ -11,70 +11,75 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The membership of this master in its cluster: as the only master ({@link StandaloneQuorum}) or as one of several
- * ({@link RaftQuorum}). Safe for all threads.
+ * This master's membership in its cluster, either standalone ({@link StandaloneQuorum}) or replicated
+ * ({@link RaftQuorum}). Thread-safe.
  */
 public interface MasterQuorum extends AutoCloseable {
     /**
-     * What a new leader needs to know about the state that it starts with.
+     * Facts that a new leader needs about the state it inherits.
      *
-     * @param founded true if the cluster was founded a moment ago
-     * @param tailWasCut true if a crash left the end of the log incomplete; the removed part may have held a reservation of ids
+     * @param founded whether the cluster was just created
+     * @param tailTruncated whether a crash left a torn log tail; the truncated part may have held an id reservation
      */
     record Inheritance(boolean founded, boolean tailWasCut) {}
 
     /**
-     * Opens the state of a master, which may be new.
+     * Opens a master's state, creating it if necessary.
      *
-     * @throws IOException if the state cannot be read, or another process holds it
+     * @throws IOException if the state cannot be read, or another process has locked it
      */
     static MasterQuorum open(QuorumSetting setting) throws IOException {
         return setting.standsAlone() ? StandaloneQuorum.open(setting) : RaftQuorum.open(setting);
     }
 
-    /** The replicated state. Closed together with this object. */
+    /** Returns the replicated state, which is closed with this object. */
     StateLog log();
 
-    /** Starts the work that needs other masters. Called when the ports are open. */
+    /** Starts the work that involves other masters. Called once the ports are open. */
     void start();
 
-    /** Commits what a new term needs first, such as the id of a new cluster. */
+    /** Commits the prerequisites of a new term, such as the id of a new cluster. */
     Inheritance inherit() throws IOException;
 
     /**
-     * Handles the introduction of another master.
+     * Handles another master's introduction.
      *
-     * @return the introduction of this one
+     * @return this master's introduction
      */
     Introduction handleIntroduction(Introduction other);
 
-    /** Notes that a volume server of this cluster looks for its leader here. Must be quick. */
+    /** Records that a volume server of the given cluster is looking for its leader here. Must be fast. */
     default void noteClusterInUse(String clusterId) {}
 
     /**
      * Adds a master to the cluster.
      *
-     * @param peers the masters in its {@code -peers}, itself included
-     * @return the reason for a refusal; no reason if the master is a member now
+     * @param peers the masters in its {@code -peers}, including itself
+     * @return a response with the rejection reason, or with none if the master is now a member
      */
     JoinResponse admit(MasterMember newcomer, List<ServerAddress> peers);
 
-    /** Addresses of all members, as far as known. */
+    /** Returns the addresses of all known members. */
     List<ServerAddress> members();
 
-    /** Changes of members and leader that an administrator asks for. */
+    /** Returns the handler for administrator-requested membership and leadership changes. */
     MemberChanges changes();
 
-    /** What keeps this master from taking part in the cluster, as text for people; empty if nothing does. */
+    /**
+     * Returns a user-facing reason that this master cannot participate in the cluster, or the empty string if it can.
+     */
     String waitReason();
 
-    /** True if waiting does not help: an administrator has to add this master to the cluster, or stop it. */
+    /**
+     * Returns whether waiting is futile, because an administrator must either add this master to the cluster or stop
+     * it.
+     */
     boolean needsAdmission();
 
-    /** The gRPC services that the other masters call. */
+    /** Returns the gRPC services that other masters call. */
     List<BindableService> services();
 
-    /** Transfers leadership to another member, if this master leads and there is one. */
+    /** Transfers leadership to another member, if this master is the leader and there is one. */
     void transferLeadership();
 
     @Override

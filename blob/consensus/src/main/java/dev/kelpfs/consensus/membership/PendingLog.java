@@ -18,22 +18,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in for the log of a master until its cluster is known: empty, without a leader, and refusing all commands.
- * {@link #setLog} sets the real log, and may replace it later. Safe for all threads.
+ * A placeholder for a master's log until its cluster is known: it is empty, has no leader and rejects all commands.
+ * {@link #setLog} installs the real log, and may replace it later. Thread-safe.
  */
 public final class PendingLog implements StateLog {
     private static final Leadership NO_LEADER = new Leadership.Following(0, Optional.empty());
 
-    /** Guarded by its own monitor; read while there is no log yet. */
+    /** Served until there is a real log. */
     @GuardedBy("empty")
     private final MasterState empty = new MasterState();
-    /** Guarded by this. */
     @GuardedBy("this")
     private final List<Consumer<Leadership>> listeners = new ArrayList<>();
-    /** Written under the guard of this. */
+    /** Written only while holding {@code this}. */
     private volatile @Nullable StateLog delegate;
 
-    /** Sets the real log, which is closed together with this object. The caller has closed the previous one. */
+    /** Installs the real log, which is closed with this object. The caller must have closed the previous one. */
     public void setLog(StateLog log) {
         List<Consumer<Leadership>> all;
         synchronized (this) {

@@ -13,17 +13,20 @@ import java.util.concurrent.ExecutorService;
 import java.util.random.RandomGenerator;
 
 /**
- * What a master needs to take part in a cluster.
+ * The settings and dependencies that a master needs to participate in a cluster.
  *
- * @param directory where the state is kept
- * @param peers all masters of {@code -peers}, this one included
- * @param bootstrap true if a majority of the peers may found a new cluster; no effect on a master that has a cluster
- * @param threads for calls to other masters; owned by the caller
+ * @param directory the state directory
+ * @param peers all masters in {@code -peers}, including this one
+ * @param bootstrap whether a majority of the peers may create a new cluster; ignored if the master already has one
+ * @param threads runs calls to other masters; owned by the caller
  */
 public record QuorumSetting(
         Path directory, ServerAddress address, List<ServerAddress> peers, boolean bootstrap, ElectionTimeout election, Disk disk,
         Ticker ticker, RandomGenerator random, RpcChannels channels, ExecutorService threads) {
-    /** True for a master that has no peers and was never one of several. It leads at once, with a log of its own. */
+    /**
+     * Returns whether the master has no peers and has never been a Raft member. Such a master leads immediately, using
+     * a local log.
+     */
     public boolean standsAlone() throws IOException {
         return peers.size() == 1 && !StoredIdentity.isClusterMember(disk, directory);
     }

@@ -36,14 +36,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The membership of a master in a cluster of several: finds the cluster, opens the replicated log, and adds other masters. */
+/**
+ * A master's membership in a Raft cluster. Discovers the cluster, opens the replicated log, and admits other masters.
+ */
 final class RaftQuorum implements MasterQuorum {
     private static final Logger LOG = LoggerFactory.getLogger(RaftQuorum.class);
 
     private static final Duration CHECK_PAUSE = Duration.ofMillis(500);
     private static final int ROUNDS_BETWEEN_PEER_CHECKS = 60;
     private static final String RAFT = "raft";
-    /** Directory with the old log of a master that was removed from the cluster. */
+    /** Directory that keeps the old log of a master that was removed from the cluster. */
     private static final String OLD_RAFT = "raft.left";
 
     private final QuorumSetting setting;
@@ -53,14 +55,14 @@ final class RaftQuorum implements MasterQuorum {
     private final Thread searchThread = Thread.ofVirtual().name("kelp-master-search").unstarted(this::search);
     private final AutomaticAdmission admission;
 
-    /** This field and those below are changed by the search thread only, once it runs. */
+    /** Once the discovery thread is running, only it modifies this field and the following ones. */
     private volatile StoredIdentity identity;
     private volatile ClusterDiscovery discovery;
     private volatile @Nullable RaftLog raft;
     private volatile String failure = "";
     /** Masters in {@code -peers} that belong to another cluster. */
     private volatile List<String> foreignMasters = List.of();
-    /** The state was migrated from a single master whose log had an incomplete end after a crash. */
+    /** True if the state was migrated from a standalone master whose log had a torn tail after a crash. */
     private volatile boolean tailWasCut;
 
     private RaftQuorum(QuorumSetting setting, DiskLock lock, PendingLog log, RaftTransportService raftService) throws IOException {
@@ -81,10 +83,10 @@ final class RaftQuorum implements MasterQuorum {
     }
 
     /**
-     * Opens the cluster that the state directory belongs to. If the directory holds the state of a single master, this master
-     * becomes the first member of a replicated cluster with the same state.
+     * Opens the cluster that the state directory belongs to. If the directory holds a standalone master's state, this
+     * master becomes the first member of a Raft cluster with that state.
      *
-     * @throws IOException if the state cannot be read, or another process holds it
+     * @throws IOException if the state cannot be read, or another process has locked it
      */
     static RaftQuorum open(QuorumSetting setting) throws IOException {
         setting.disk().createPrivateDirectory(setting.directory());
@@ -94,10 +96,10 @@ final class RaftQuorum implements MasterQuorum {
     }
 
     /**
-     * Does the same for a master that is running already.
+     * Opens the cluster for a master that is already running.
      *
-     * @param lock the lock of the directory; closed with this object, or when this method fails
-     * @param log gets the replicated log as its content
+     * @param lock the directory lock; closed with this object, or if this method fails
+     * @param log receives the replicated log as its delegate
      */
     static RaftQuorum open(QuorumSetting setting, DiskLock lock, PendingLog log, RaftTransportService raftService) throws IOException {
         try {
@@ -114,7 +116,7 @@ final class RaftQuorum implements MasterQuorum {
         Disk disk = setting.disk();
         boolean single = LocalLog.exists(disk, setting.directory());
         if (identity.cluster().isPresent()) {
-            // A crash came after the replicated log became valid and before the log of the single master was removed.
+            // A crash occurred after the replicated log became authoritative but before the standalone log was deleted.
             if (single) LocalLog.delete(disk, setting.directory());
             useLog(openLog(identity.cluster().get()));
         } else if (single) {
@@ -122,7 +124,7 @@ final class RaftQuorum implements MasterQuorum {
             MasterSnapshot state = before.read(MasterState::snapshot);
             tailWasCut = before.tailWasCut();
             before.closeKeepingLock();
-            // State without a cluster id belongs to no cluster.
+            // State without a cluster id does not belong to any cluster.
             if (!state.getClusterId().isEmpty()) migrate(state);
         }
         if (setting.bootstrap() && raft != null) {
@@ -132,8 +134,8 @@ final class RaftQuorum implements MasterQuorum {
     }
 
     /**
-     * Migrates the state of a single master into a replicated log. Writes the identity last: after a crash before that, this is
-     * still a single master; after it, the first of several.
+     * Migrates a standalone master's state to a replicated log. The identity is written last and is the commit point:
+     * after an earlier crash the master is still standalone, and after a later one it is a Raft member.
      */
     private void migrate(MasterSnapshot state) throws IOException {
         LOG.info("The standalone master of cluster {} now uses Raft, so that other masters can join", state.getClusterId());
@@ -168,7 +170,7 @@ final class RaftQuorum implements MasterQuorum {
         return List.of(raftService);
     }
 
-    /** Starts to look for the cluster. */
+    /** Starts cluster discovery. */
     @Override
     public void start() {
         searchThread.start();
@@ -194,8 +196,8 @@ final class RaftQuorum implements MasterQuorum {
     }
 
     /**
-     * Rejoins the cluster or leaves it. A master that was never a member asks to be added. One that was asks whether it still
-     * is: perhaps there is only no leader at the moment.
+     * Joins or leaves the cluster. A master that has never been a member requests to join. A former member checks
+     * whether it was removed, since the cluster may simply have no leader at the moment.
      */
     private void rejoinOrLeave(StoredIdentity.Cluster cluster) throws IOException, InterruptedException {
         RaftLog opened = opened();
@@ -206,8 +208,8 @@ final class RaftQuorum implements MasterQuorum {
     }
 
     /**
-     * Warns if masters in {@code -peers} belong to another cluster. Two clusters never merge by themselves, so a person has to
-     * decide.
+     * Warns if masters in {@code -peers} belong to another cluster. Clusters never merge automatically, so an operator
+     * must decide.
      */
     private void checkForeignMasters(UUID group) throws InterruptedException {
         List<String> found = discovery.foreignMasters(group);
@@ -223,8 +225,8 @@ final class RaftQuorum implements MasterQuorum {
     }
 
     /**
-     * Resets this master after its removal from the cluster. It gets a new incarnation and counts as one that never was a
-     * member. The old log is kept in {@code raft.left} until the next removal.
+     * Resets this master after its removal from the cluster. It gets a new incarnation and is treated as if it had
+     * never been a member. The old log is kept in {@code raft.left} until the next removal.
      */
     private void leave(RaftLog opened) throws IOException {
         LOG.warn("This master is not a member of cluster {}: the leader reports the members {}", log.read(MasterState::clusterId),
@@ -232,8 +234,8 @@ final class RaftQuorum implements MasterQuorum {
         opened.close();
         Disk disk = setting.disk();
         disk.deleteTree(setting.directory().resolve(OLD_RAFT));
-        // Writes the new incarnation first, so that an empty directory never stands for votes that were given under the old
-        // one.
+        // Write the new incarnation first, so that an empty log is never paired with an incarnation that has already
+        // voted.
         identity = identity.withoutMembership(setting.random());
         identity.write(disk, setting.directory());
         disk.rename(setting.directory().resolve(RAFT), setting.directory().resolve(OLD_RAFT));
@@ -260,7 +262,7 @@ final class RaftQuorum implements MasterQuorum {
         return new MasterMember(setting.address(), identity.incarnation());
     }
 
-    /** Gives the cluster its id if this is the first leader. */
+    /** Assigns the cluster id if this is the first leader. */
     @Override
     public Inheritance inherit() throws IOException {
         StoredIdentity.Cluster cluster = identity.cluster().orElseThrow();

@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The quorum of a single master, which leads from its start and keeps a local log. When a second master is added, the running
- * master migrates to a {@link RaftQuorum} and passes all calls on to it.
+ * The quorum of a standalone master, which leads from startup and keeps a local log. When a second master is added, it
+ * migrates online to a {@link RaftQuorum} and delegates all calls to it.
  */
 final class StandaloneQuorum implements MasterQuorum {
     private static final Logger LOG = LoggerFactory.getLogger(StandaloneQuorum.class);
@@ -42,10 +42,9 @@ final class StandaloneQuorum implements MasterQuorum {
     private final boolean founded;
     private final boolean tailWasCut;
     private final AtomicBoolean started = new AtomicBoolean();
-    /** Guarded by this. */
     @GuardedBy("this")
     private LocalLog localLog;
-    /** Set once, under the guard of this; null until another master was added. */
+    /** Null until another master is added. Set once, while holding {@code this}. */
     private volatile @Nullable RaftQuorum raftQuorum;
 
     private StandaloneQuorum(QuorumSetting setting, LocalLog localLog, boolean founded) {
@@ -57,10 +56,10 @@ final class StandaloneQuorum implements MasterQuorum {
     }
 
     /**
-     * Opens the state of a single master.
+     * Opens a standalone master's state.
      *
-     * @throws IOException also if the directory holds an endorsement, which promises to take part in founding a cluster of
-     * several
+     * @throws IOException on failure, or if the directory holds an endorsement that commits it to bootstrapping a
+     *     multi-master cluster
      */
     static StandaloneQuorum open(QuorumSetting setting) throws IOException {
         Optional<Endorsement> promised = Endorsement.read(setting.disk(), setting.directory());
@@ -84,8 +83,8 @@ final class StandaloneQuorum implements MasterQuorum {
     }
 
     /**
-     * Migrates to a replicated log. Commands are refused meanwhile and retried by their callers; ids that were reserved before
-     * are still given out.
+     * Migrates to a replicated log. Commands are rejected in the meantime and retried by their callers; previously
+     * reserved ids can still be allocated.
      */
     private synchronized RaftQuorum migrateToRaft() throws IOException {
         RaftQuorum before = raftQuorum;
@@ -99,7 +98,7 @@ final class StandaloneQuorum implements MasterQuorum {
             return quorum;
         } catch (IOException | RuntimeException failed) {
             if (StoredIdentity.isClusterMember(setting.disk(), setting.directory())) {
-                // After a restart, commands that the local log took from now on would be missing.
+                // Commands written to the local log from now on would be lost after a restart.
                 throw new IOException("the disk failed in the last step of the Raft migration, so this master may be either" + " standalone or a Raft member; it will commit nothing further;" + " repair the disk and restart it", failed);
             }
             localLog = openLog(setting);
@@ -125,8 +124,8 @@ final class StandaloneQuorum implements MasterQuorum {
     }
 
     /**
-     * Introduces this master as one that has state, so that nobody founds a second cluster, but no replicated log that others
-     * could join.
+     * Introduces this master as having state, so that no second cluster is created, but no replicated log for others to
+     * join.
      */
     @Override
     public Introduction handleIntroduction(Introduction other) {
@@ -159,7 +158,7 @@ final class StandaloneQuorum implements MasterQuorum {
                 .setNeedsAPerson(true).build();
     }
 
-    /** The newcomer asks again, and then finds a cluster that it can join. */
+    /** Migrates to Raft and rejects the request, so that the newcomer retries and finds a cluster that it can join. */
     private JoinResponse migrateFor(MasterMember newcomer) {
         try {
             migrateToRaft();

@@ -1,7 +1,7 @@
 /**
- * A master as a member of its cluster: the only one, or one of several. Start at
- * {@link dev.kelpfs.consensus.membership.MasterQuorum}; {@link dev.kelpfs.consensus.membership.LeadershipStatus} is what a master
- * reports about itself and its leader.
+ * A master's membership in its cluster, standalone or replicated. Start with
+ * {@link dev.kelpfs.consensus.membership.MasterQuorum}. {@link dev.kelpfs.consensus.membership.LeadershipStatus} is a
+ * master's view of itself and its leader.
  */
 @NullMarked
 package dev.kelpfs.consensus.membership;

@@ -3,31 +3,32 @@ package dev.kelpfs.consensus.raft;
 import java.time.Duration;
 
 /**
- * How much longer than the election timeout a master tolerates silence. Nothing at first. It grows when masters are slow rather than
- * gone: with the longest pause after which messages came again, and when leaders change soon after each other. It halves with every
- * quiet half minute. A leader whose process has ended is replaced at once all the same, see {@link LeaderProbe}. Pure and immutable.
+ * An adaptive extension of the election timeout. It starts at zero and grows when masters are slow rather than dead:
+ * with the longest pause after which messages resumed, and when the leader changes repeatedly in a short time. It
+ * halves every 30 quiet seconds. A leader whose process has exited is still replaced immediately; see
+ * {@link LeaderProbe}. Immutable.
  *
- * <p>Without this, the servers of a large cluster all connect to a new leader, which is then too busy for its heartbeats, so that another
- * one is elected, and all servers connect to that one.
+ * <p>Without it, a large cluster can livelock: all servers connect to a new leader, which becomes too busy to send
+ * heartbeats, so another one is elected and all servers reconnect to that.
  *
- * @param addedNanos the delay at {@code raisedNanos}
- * @param raisedNanos when the delay was set last
- * @param changedNanos when the leader changed last
- * @param hasChanged false until the leader has changed once
+ * @param addedNanos the delay as of {@code raisedNanos}
+ * @param raisedNanos when the delay was last raised
+ * @param changedNanos when the leader last changed
+ * @param hasChanged false until the first leader change
  */
 public record ElectionDelay(long addedNanos, long raisedNanos, long changedNanos, boolean hasChanged) {
     public static final ElectionDelay NONE = new ElectionDelay(0, 0, 0, false);
     static final Duration MAX = Duration.ofSeconds(5);
-    /** The delay after the first two changes that came soon after each other. */
+    /** The delay after the first two leader changes in quick succession. */
     static final Duration FIRST = Duration.ofMillis(600);
     static final Duration HALF_LIFE = Duration.ofSeconds(30);
-    /** Changes of the leader with less time between them have a common cause. */
+    /** Leader changes within this window are assumed to have a common cause. */
     static final Duration SOON = Duration.ofMinutes(1);
     /** Shorter pauses are normal. */
     static final Duration SHORTEST_PAUSE = Duration.ofMillis(150);
     private static final int MAX_HALVINGS = 62;
 
-    /** The delay now. */
+    /** Returns the delay at the given time. */
     public Duration at(long nowNanos) {
         return Duration.ofNanos(nanos(nowNanos));
     }
@@ -38,15 +39,15 @@ public record ElectionDelay(long addedNanos, long raisedNanos, long changedNanos
     }
 
     /**
-     * The delay after a pause that has ended: this master did nothing for so long, or heard nothing from a leader that goes on leading. The
-     * next pause may be twice as long.
+     * Returns the delay after a pause has ended, in which this master was stalled or heard nothing from a leader that
+     * is still leading. Allows for the next pause to be twice as long.
      */
     public ElectionDelay afterPause(Duration pause, long nowNanos) {
         if (pause.compareTo(SHORTEST_PAUSE) < 0) return this;
         return raisedTo(pause.toNanos() * 2, nowNanos);
     }
 
-    /** The delay after a change of the leader. */
+    /** Returns the delay after a leader change. */
     public ElectionDelay afterChange(long nowNanos) {
         boolean isSoon = hasChanged && nowNanos - changedNanos < SOON.toNanos();
         ElectionDelay raised = isSoon ? raisedTo(Math.max(FIRST.toNanos(), nanos(nowNanos) * 2), nowNanos) : this;

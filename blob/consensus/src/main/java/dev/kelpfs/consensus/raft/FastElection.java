@@ -16,15 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts an election without waiting for the election timeout when the leader's process is known to be gone. The
- * remaining masters take turns in the order of their ids, because two simultaneous candidates would split the votes.
+ * Starts an election without waiting for the election timeout when the leader's process is known to have exited. The
+ * remaining masters are staggered by id, because simultaneous candidates would split the vote.
  */
 final class FastElection {
     private static final Logger LOG = LoggerFactory.getLogger(FastElection.class);
     /**
-     * Each master waits this much longer than the one before it. An election takes a fraction of this time, but busy machines notice the
-     * loss at different times, and two candidates may need several elections. Nothing is lost by waiting: of three masters, the last
-     * one cannot be elected without the other.
+     * Stagger between consecutive masters. An election takes a fraction of this time, but busy hosts detect the loss at
+     * different times, and two candidates may need several rounds. Waiting costs nothing: with three masters, the last
+     * one cannot be elected without the other anyway.
      */
     private static final Duration TURN = Duration.ofMillis(300);
 
@@ -38,7 +38,7 @@ final class FastElection {
         this.self = self;
     }
 
-    /** Waits for this master's turn and starts an election, unless there is a new leader or a new term by then. */
+    /** Waits for this master's turn and starts an election, unless a new leader or term has appeared by then. */
     void electInTurn(LeaderProbe.Followed lost) {
         List<RaftPeerId> survivors = division.getRaftConf().getCurrentPeers().stream().map(RaftPeer::getId)
                 .filter(id -> !id.equals(lost.leader())).sorted(Comparator.comparing(RaftPeerId::toString)).toList();
@@ -58,8 +58,8 @@ final class FastElection {
     }
 
     /**
-     * Starts the election in the name of the old leader, as a transfer of leadership does. This skips the pre-vote, in
-     * which the others report whether they still have contact with the leader.
+     * Starts the election on behalf of the old leader, as a leadership transfer does. This skips the pre-vote, in which
+     * the others report whether they are still in contact with the leader.
      */
     private void startElection(RaftPeerId leader) throws IOException {
         TermIndex last = division.getRaftLog().getLastEntryTermIndex();

@@ -11,15 +11,15 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * Makes the Raft library send its messages by {@link GrpcTransport}. Public with a public constructor, because the library
- * creates it from its class name.
+ * Makes the Raft library send its messages through {@link GrpcTransport}. The class and its constructor are public
+ * because the library instantiates it reflectively.
  */
 public final class GrpcRpcType implements RpcType {
     private static final String WIRING = "kelp.transport";
 
     public GrpcRpcType() {}
 
-    /** Parameters that carry the transport's dependencies through the library. */
+    /** Returns parameters that carry the transport's dependencies through the library. */
     static Parameters parameters(GrpcTransport.Wiring wiring) {
         Parameters parameters = new Parameters();
         parameters.put(WIRING, wiring, GrpcTransport.Wiring.class);

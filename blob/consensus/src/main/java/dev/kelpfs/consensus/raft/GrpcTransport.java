@@ -32,9 +32,9 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/** Sends the library's messages to the gRPC ports of other masters, one blocking call for each message. Safe for all threads. */
+/** Sends the Raft library's messages to other masters' gRPC ports, one blocking call per message. Thread-safe. */
 final class GrpcTransport implements RaftServerRpc {
-    /** Limit for sending a part of a snapshot, the slowest message. */
+    /** Timeout for a snapshot chunk, the slowest message. */
     private static final Duration SNAPSHOT_LIMIT = Duration.ofSeconds(30);
 
     private final RpcType type;
@@ -42,13 +42,13 @@ final class GrpcTransport implements RaftServerRpc {
     private final Wiring wiring;
 
     /**
-     * The dependencies of the transport.
+     * The transport's dependencies.
      *
-     * @param service receives the messages of other masters
-     * @param callLimit how long a vote or an append may take
-     * @param lease is told which followers responded
-     * @param tolerance is told of calls to followers, and of messages that arrive
-     * @param heartbeat the longest time between two calls of a leader to a follower
+     * @param service receives messages from other masters
+     * @param callTimeout the timeout for a vote or append
+     * @param lease notified when followers respond
+     * @param tolerance notified of calls to followers and of incoming messages
+     * @param heartbeat the maximum interval between a leader's calls to a follower
      */
     record Wiring(
             RpcChannels channels, RaftTransportService service, LeadershipLease<RaftPeerId> lease, SilenceTolerance tolerance,
@@ -75,18 +75,18 @@ final class GrpcTransport implements RaftServerRpc {
         return type;
     }
 
-    /** The address is only for the library's log; the master itself opens the port. */
+    /** Returns an address used only in the library's logs; the master opens the port itself. */
     @Override
     public InetSocketAddress getInetSocketAddress() {
         ServerAddress self = MasterMember.of(server.getId()).address();
         return InetSocketAddress.createUnresolved(self.host(), self.grpcPort());
     }
 
-    /** Does nothing, because the id of a peer contains its address. */
+    /** Does nothing, because a peer's id contains its address. */
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {}
 
-    /** Does nothing, because gRPC reconnects at the next call. */
+    /** Does nothing, because gRPC reconnects on the next call. */
     @Override
     public void handleException(RaftPeerId peer, Exception failed, boolean reconnect) {}
 

@@ -18,10 +18,10 @@ import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Gives the part of the library that calls a follower its own heartbeat interval, for which the library has no setting.
- * The library would call after half of the shortest election timeout, which tolerates only one late call. It would also
- * retry a dead follower every 25 ms; here it does so at the heartbeat interval, because a leader is busiest just after
- * another master failed.
+ * Overrides the heartbeat interval of the library's log appender, which has no setting for it. By default the library
+ * sends a heartbeat after half the minimum election timeout, which tolerates only one late call. It also retries a dead
+ * follower every 25 ms; this slows that to the heartbeat interval, because a leader is busiest just after another
+ * master has failed.
  */
 record HeartbeatPacedDivision(RaftServer.Division whole, Duration heartbeat) implements RaftServer.Division {
     private record Paced(DivisionProperties whole, TimeDuration heartbeat) implements DivisionProperties {

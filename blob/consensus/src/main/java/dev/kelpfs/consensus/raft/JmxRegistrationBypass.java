@@ -6,25 +6,25 @@ import javax.management.MBeanServerBuilder;
 import javax.management.MBeanServerDelegate;
 
 /**
- * Starts the Raft library without its JMX bean. Registering the first bean makes the JVM create its platform beans, which takes
- * a fifth of a second at each start of a master. They are created when a JMX client connects instead. The library tolerates the
- * refusal. If a JMX client was there first, the bean is registered as usual.
+ * Starts the Raft library without its JMX bean. Registering the first bean makes the JVM create its platform beans,
+ * which adds 200 ms to every master startup. With this bypass they are only created when a JMX client connects. The
+ * library tolerates the failed registration. If a JMX client has already connected, the bean is registered as usual.
  */
 public final class JmxRegistrationBypass extends MBeanServerBuilder {
     /**
-     * The system property with the class that creates the JVM's bean server. It is set during the start only, because JVM
-     * threads that serve JMX could not load this class.
+     * The system property naming the class that builds the JVM's MBean server. It is only set during startup, because
+     * the JVM threads that serve JMX could not load this class.
      */
     private static final String BUILDER = "javax.management.builder.initial";
 
     private static final String CONSENSUS = "org.apache.ratis.";
 
-    /** The start of a server. It must be complete when this returns. */
+    /** Starts a server synchronously. */
     interface Start {
         void run() throws IOException;
     }
 
-    /** Runs one start at a time in a process. */
+    /** Runs a start with the bypass in place, one at a time per process. */
     static synchronized void runWithBypass(Start start) throws IOException {
         if (System.getProperty(BUILDER) != null) {
             start.run();

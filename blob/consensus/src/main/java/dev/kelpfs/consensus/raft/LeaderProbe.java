@@ -16,8 +16,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects at once that the leader's process is gone: its connection breaks, and its port refuses a new one. A lost machine or a
- * network failure gives no such sign; then the election timeout applies as usual. Safe for all threads.
+ * Detects immediately that the leader's process has exited: its connection breaks and its port refuses a new one. A
+ * lost host or network failure gives no such signal, so the election timeout applies as usual. Thread-safe.
  */
 final class LeaderProbe implements AutoCloseable {
     private static final int ATTEMPTS = 5;
@@ -26,7 +26,6 @@ final class LeaderProbe implements AutoCloseable {
     private final RpcChannels channels;
     private final Duration callLimit;
     private final Consumer<Followed> onProcessGone;
-    /** Guarded by this. */
     @GuardedBy("this")
     private @Nullable Followed watched;
 
@@ -44,8 +43,10 @@ final class LeaderProbe implements AutoCloseable {
     }
 
     /**
-     * @param callLimit how long the leader may take to respond
-     * @param onProcessGone called once, on a thread of its own, when the process of the watched leader is gone
+     * Creates a probe.
+     *
+     * @param callTimeout how long the leader may take to respond
+     * @param onProcessGone called once, on a separate thread, when the watched leader's process has exited
      */
     LeaderProbe(RpcChannels channels, Duration callLimit, Consumer<Followed> onProcessGone) {
         this.channels = channels;
@@ -79,13 +80,13 @@ final class LeaderProbe implements AutoCloseable {
     private void observe(Followed leader, ManagedChannel channel, boolean wasReady) {
         if (!isFollowed(leader)) return;
         ConnectivityState state = channel.getState(true);
-        // Only a connection that was established before counts: a firewall may refuse connections in place of the leader's
-        // machine.
+        // Only a previously established connection counts, because a firewall may refuse connections on behalf of the
+        // leader's host.
         if (wasReady && state != ConnectivityState.READY) {
             Thread.ofVirtual().name("kelp-leader-probe").start(() -> confirm(leader));
         }
         if (state == ConnectivityState.SHUTDOWN) {
-            // After a failed connection, calls of others open a new channel.
+            // After a connection failure, other callers replace the channel.
             ManagedChannel next = channel(leader);
             if (next != channel) observe(leader, next, false);
             return;
@@ -95,7 +96,7 @@ final class LeaderProbe implements AutoCloseable {
 
     private void confirm(Followed leader) {
         try {
-            // While a process ends, its connections may break a moment before its port closes.
+            // When a process exits, its connections may break just before its port closes.
             for (int attempt = 0; attempt < ATTEMPTS && isFollowed(leader); attempt++) {
                 if (refusesConnections(MasterMember.of(leader.leader).address())) {
                     onProcessGone.accept(leader);
@@ -108,7 +109,10 @@ final class LeaderProbe implements AutoCloseable {
         }
     }
 
-    /** True if nobody listens at any address of the master. Asks by plain TCP, which takes a fraction of the time of a call. */
+    /**
+     * Returns whether every address of the master refuses connections. Uses plain TCP, which is much faster than a gRPC
+     * call.
+     */
     private boolean refusesConnections(ServerAddress master) {
         try {
             for (InetAddress address : InetAddress.getAllByName(master.host())) {

@@ -11,13 +11,14 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The time during which a leader can be sure that no other master leads. A follower that responded to a message does not vote
- * for another master until the shortest election timeout has passed since the message was sent. Safe for all threads.
+ * The leader lease: the period during which a leader can be sure that no other master leads. A follower that has
+ * responded to a message does not vote for another master until the minimum election timeout has elapsed since that
+ * message was sent. Thread-safe.
  *
- * @param <M> the names of masters
+ * @param <M> the master id type
  */
 public final class LeadershipLease<M> {
-    /** Share of the timeout that counts, because the clocks of two machines do not run at the same speed. */
+    /** Fraction of the timeout that is used, to allow for clock drift between hosts. */
     private static final double CLOCK_SAFETY = 0.9;
 
     private record Response(long term, long sentNanos) {}
@@ -31,24 +32,27 @@ public final class LeadershipLease<M> {
         this.nanos = (long) (shortestElectionTimeout.toNanos() * CLOCK_SAFETY);
     }
 
-    /** The time for {@link #responded}, in nanoseconds. */
+    /** Returns the current time in nanoseconds, to pass to {@link #responded}. */
     public long now() {
         return ticker.nanos();
     }
 
-    /** Notes that a follower responded to a message of this term, which was sent at {@code sentNanos}. */
+    /** Records that a follower responded to a message sent in this term at {@code sentNanos}. */
     public void responded(M follower, long term, long sentNanos) {
         responses.merge(follower, new Response(term, sentNanos), (old, fresh) ->
                 fresh.term > old.term || (fresh.term == old.term && fresh.sentNanos - old.sentNanos > 0) ? fresh : old);
     }
 
-    /** Time since a follower was sent the last message of this term that it responded to; empty if there is none. */
+    /**
+     * Returns the time since the last message that the follower acknowledged in this term was sent, or empty if there
+     * is none.
+     */
     Optional<Duration> silence(M follower, long term) {
         Response last = responses.get(follower);
         return last == null || last.term != term ? Optional.empty() : Optional.of(ticker.since(last.sentNanos));
     }
 
-    /** The followers that ever responded, the latest response first. */
+    /** Returns the followers that have ever responded, most recent first. */
     List<M> latestFirst(Collection<M> followers) {
         return followers.stream()
                 .filter(responses::containsKey)
@@ -56,7 +60,7 @@ public final class LeadershipLease<M> {
                 .toList();
     }
 
-    /** True if a majority of these members, the leader included, still supports the leader of this term. */
+    /** Returns whether a majority of the members, including the leader, still supports the leader of this term. */
     public boolean isValid(M leader, Collection<M> members, long term) {
         long now = ticker.nanos();
         int supporters = 0;

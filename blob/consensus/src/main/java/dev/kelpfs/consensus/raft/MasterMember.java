@@ -6,14 +6,14 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
- * A master as a member of the Raft group. A new state directory has a new incarnation, so that votes given under a lost
- * directory never count for the new one.
+ * A master as a member of the Raft group. A new state directory has a new incarnation, so that votes cast from a lost
+ * directory never count for its replacement.
  *
- * @param incarnation random text without a slash, kept in the state directory
+ * @param incarnation a random string without slashes, stored in the state directory
  */
 public record MasterMember(ServerAddress address, String incarnation) {
     private static final char SEPARATOR = '/';
-    /** Replaces colons in ids. The library uses the ids in JMX names, which must not contain colons. */
+    /** Substitute for colons in ids, which the library uses in JMX names that must not contain colons. */
     private static final char FOR_COLON = '!';
 
     public MasterMember {
@@ -26,7 +26,7 @@ public record MasterMember(ServerAddress address, String incarnation) {
         return new MasterMember(ServerAddress.parse(message.getAddress()), message.getIncarnation());
     }
 
-    /** Parses an id that {@link #id} made. */
+    /** Parses an id created by {@link #id}. */
     static MasterMember of(RaftPeerId id) {
         String text = id.toString();
         int separator = text.lastIndexOf(SEPARATOR);

@@ -35,16 +35,16 @@ import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the masters' state to the library's log. One thread of the library applies entries and writes and installs
- * snapshots; all threads may read.
+ * Adapts the masters' state to the Raft library's state machine. A single library thread applies entries and writes and
+ * installs snapshots; any thread may read.
  */
 final class MasterStateMachine extends BaseStateMachine {
     /**
-     * Bytes of a snapshot that are worth writing for each entry that the next start need not read. With a million volumes, a
-     * snapshot has some 20 MB.
+     * Snapshot bytes worth writing per log entry that the next start avoids replaying. With a million volumes, a
+     * snapshot is about 20 MB.
      */
     private static final long BYTES_FOR_AN_ENTRY = 16 << 10;
-    /** Tells the library that no snapshot was taken. */
+    /** Signals to the library that no snapshot was taken. */
     private static final long NO_SNAPSHOT = -1;
 
     private final Disk disk;
@@ -53,21 +53,20 @@ final class MasterStateMachine extends BaseStateMachine {
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
 
     private final ReentrantLock guard = new ReentrantLock();
-    /** Guarded by {@link #guard}. */
     @GuardedBy("guard")
     private MasterState state = new MasterState();
     /**
-     * Kept here, because the library asks for it with every message, and its own storage lists the directory each time as long
-     * as there is no snapshot.
+     * Cached because the library queries it for every message, and its own storage lists the directory each time until
+     * a snapshot exists.
      */
     private volatile @Nullable SingleFileSnapshotInfo latestSnapshot;
     /**
-     * True after an entry could not be applied, such as a command of a newer release. No later entry is applied then, because
-     * the state would differ from that of other masters. Used by the library's thread only.
+     * Set when an entry cannot be applied, such as a command from a newer release. No later entry is applied, because
+     * the state would diverge from other masters. Confined to the library's thread.
      */
     private boolean applyFailed;
 
-    /** The result of a command, passed as an object to the proposer in the same process. */
+    /** A command's result, passed by reference to the proposer in the same process. */
     private record AppliedMessage(ApplyResult applied) implements Message {
         @Override
         public ByteString getContent() {
@@ -76,8 +75,10 @@ final class MasterStateMachine extends BaseStateMachine {
     }
 
     /**
-     * @param onLeaderChange called when the leader may have changed; must be quick
-     * @param onFailure called with the reason when no more entries can be applied
+     * Creates the state machine.
+     *
+     * @param onLeaderChange called when the leader may have changed; must be fast
+     * @param onFailure called with the reason when no further entries can be applied
      */
     MasterStateMachine(Disk disk, Runnable onLeaderChange, Consumer<String> onFailure) {
         this.disk = disk;
@@ -94,7 +95,7 @@ final class MasterStateMachine extends BaseStateMachine {
         }
     }
 
-    /** The result of the command that a reply belongs to. */
+    /** Extracts the command result from a reply. */
     static ApplyResult applied(Message reply) {
         if (reply instanceof AppliedMessage(var applied)) return applied;
         throw new IllegalStateException("the log returned a reply that did not come from the state machine: " + reply);
@@ -115,7 +116,7 @@ final class MasterStateMachine extends BaseStateMachine {
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
 
-    /** Loads a snapshot that the leader has sent in place of the current state. */
+    /** Replaces the current state with a snapshot sent by the leader. */
     @Override
     public void reinitialize() throws IOException {
         getLifeCycle().transition(LifeCycle.State.STARTING);
@@ -171,12 +172,15 @@ final class MasterStateMachine extends BaseStateMachine {
         return CompletableFuture.failedFuture(cause);
     }
 
-    /** True if the number of entries since the last snapshot justifies writing a new one of this size. */
+    /** Returns whether the number of entries since the last snapshot justifies writing a new one of this size. */
     static boolean isDue(long entries, long snapshotBytes) {
         return entries >= snapshotBytes / BYTES_FOR_AN_ENTRY;
     }
 
-    /** The library calls this after every entry once enough have come since the last snapshot, see {@link RaftProperties}. */
+    /**
+     * Takes a snapshot if one is due. The library calls this after every entry once enough have accumulated; see
+     * {@link RaftProperties}.
+     */
     @Override
     public long takeSnapshot() throws IOException {
         if (applyFailed) throw new IOException("a log entry could not be applied");

@@ -21,20 +21,20 @@ import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Changes the voting members and transfers leadership. Works on the leader only; calls wait. Safe for all threads. */
+/** Changes the voting members and transfers leadership. Calls block and only work on the leader. Thread-safe. */
 public final class Membership {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
     /**
-     * After this time, an empty entry is appended to continue a slow change: the library often stalls in the middle of a change
-     * until another entry comes. Each pause is twice as long as the one before, up to {@link #LONGEST_EMPTY_ENTRY_PAUSE}.
+     * Delay before appending an empty entry to nudge a slow change, because the library often stalls mid-change until
+     * another entry arrives. The delay doubles each time, up to {@link #MAX_EMPTY_ENTRY_DELAY}.
      */
     private static final Duration EMPTY_ENTRY_PAUSE = Duration.ofMillis(50);
     private static final Duration LONGEST_EMPTY_ENTRY_PAUSE = Duration.ofSeconds(1);
-    /** Limit for these empty entries. After so many, a majority must be missing, and more of them would only fill the log. */
+    /** Maximum number of such empty entries. By then the quorum must be lost, and more would only fill the log. */
     private static final int MAX_EMPTY_ENTRIES = 60;
 
     private static final Duration PAUSE = Duration.ofMillis(3);
-    /** Limit for waiting until the log is idle, because clients may write all the time. */
+    /** Maximum number of polls for an idle log, because clients may write continuously. */
     private static final int MAX_PAUSES = 50;
 
     private final RaftServer server;
@@ -44,7 +44,11 @@ public final class Membership {
     private final AtomicLong callIds;
     private final Runnable appendEmpty;
 
-    /** @param appendEmpty appends an empty entry without waiting */
+    /**
+     * Creates the handler.
+     *
+     * @param appendEmpty appends an empty entry without blocking
+     */
     Membership(RaftServer server, RaftGroupId group, MasterMember self, ClientId client, AtomicLong callIds, Runnable appendEmpty) {
         this.server = server;
         this.group = group;
@@ -55,11 +59,12 @@ public final class Membership {
     }
 
     /**
-     * Replaces the members {@code before} with exactly {@code after}. New members receive all committed entries first, and vote
-     * from then on.
+     * Replaces the members {@code before} with exactly {@code after}. New members catch up on all committed entries
+     * before they vote.
      *
-     * @throws IOException if the change was not committed: this master does not lead, another change is under way, the members
-     * are not {@code before} any more, a new member cannot be reached, or no majority agrees within a minute
+     * @throws IOException if the change was not committed: this master is not the leader, another change is in
+     *     progress, the members no longer equal {@code before}, a new member is unreachable, or no majority agreed
+     *     within a minute
      */
     public void change(List<MasterMember> before, List<MasterMember> after) throws IOException {
         check(awaitReply(server.setConfigurationAsync(new SetConfigurationRequest(
@@ -96,9 +101,9 @@ public final class Membership {
     }
 
     /**
-     * Transfers leadership to another member. Nothing is written in between.
+     * Transfers leadership to another member. No writes occur during the transfer.
      *
-     * @throws IOException if it does not lead within the limit
+     * @throws IOException if it does not become leader within the timeout
      */
     public void transferTo(MasterMember next, Duration limit) throws IOException {
         awaitIdleLog();
@@ -107,8 +112,8 @@ public final class Membership {
     }
 
     /**
-     * Waits until the log is idle. The library appends an entry with the commit index a moment after each commit. If it does so
-     * after it has asked the next leader to start an election, that master's log is too short, and nobody votes for it.
+     * Waits until the log is idle. The library appends a commit index entry shortly after each commit. If that happens
+     * after the successor has been instructed to start an election, its log is behind and it gets no votes.
      */
     private void awaitIdleLog() throws IOException {
         RaftServer.Division division = server.getDivision(group);
@@ -117,7 +122,7 @@ public final class Membership {
             long next = nextIndex(division);
             boolean committed = division.getRaftLog().getLastCommittedIndex() == next - 1;
             if (next == before && committed && division.getInfo().isLeaderReady()) return;
-            // Both checks must find everything committed, because the entry with the commit index follows a commit.
+            // Two consecutive checks must find everything committed, because a commit index entry follows each commit.
             before = committed ? next : -1;
             try {
                 Thread.sleep(PAUSE.toMillis());

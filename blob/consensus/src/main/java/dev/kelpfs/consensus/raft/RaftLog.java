@@ -51,8 +51,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replicated log of several masters: a command is committed when a majority has it on disk. The leadership is read from the
- * library after each of its notifications, and also polled, because the library does not notify of every change.
+ * The log replicated across masters: a command is committed once a majority has it on disk. Leadership is read from the
+ * Raft library after each notification and is also polled, because the library does not report every change.
  */
 public final class RaftLog implements StateLog {
     private static final Logger LOG = LoggerFactory.getLogger(RaftLog.class);
@@ -63,8 +63,8 @@ public final class RaftLog implements StateLog {
     private static final int WARM_UP_COMMANDS = 20;
 
     static {
-        // Registers an empty reporter. Without one, the library exports its metrics by JMX, which takes time at every start and
-        // has no readers here.
+        // Register a no-op reporter. Otherwise the library exports its metrics over JMX, which slows every startup and
+        // is never read.
         MetricRegistries.global().addReporterRegistration(_ -> { }, _ -> { });
     }
 
@@ -84,20 +84,19 @@ public final class RaftLog implements StateLog {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition mayHaveChanged = lock.newCondition();
-    /** Guarded by {@link #lock}. */
     @GuardedBy("lock")
     private boolean changed;
-    /** Guarded by itself; called by the watching thread, and once by the thread that adds a listener. */
+    /** Called by the watcher thread, and once by the thread that adds a listener. */
     @GuardedBy("listeners")
     private final List<Consumer<Leadership>> listeners = new ArrayList<>();
-    /** The last leader whose process has ended. The library names it until the next election. */
+    /** The last leader whose process exited. The library keeps reporting it until the next election. */
     private volatile @Nullable Lost lost;
-    /** Why nothing can be committed any more; empty if there is no problem. */
+    /** The reason that nothing can be committed any more, or empty if the log is healthy. */
     private volatile String failure = "";
-    /** The term of the last leader that was known; 0 before the first one. Guarded by {@link #listeners}. */
+    /** The term of the last known leader, or 0 before the first. */
     @GuardedBy("listeners")
     private long leaderTerm;
-    /** The leadership that listeners know. Written under the guard of {@link #listeners}. */
+    /** The leadership last published to listeners. Written only while holding {@link #listeners}. */
     private volatile Leadership leadership = new Leadership.Following(0, Optional.empty());
 
     private record Lost(LeaderProbe.Followed leader, long sinceNanos) {}
@@ -135,9 +134,9 @@ public final class RaftLog implements StateLog {
     }
 
     /**
-     * Opens the log and joins the Raft group. Returns at once; the leader is found in the background.
+     * Opens the log and joins the Raft group. Returns immediately; the leader is discovered in the background.
      *
-     * @param transportService receives the messages of the other masters
+     * @param transportService receives messages from other masters
      * @throws IOException if the directory cannot be read or is in use
      */
     public static RaftLog open(
@@ -159,9 +158,9 @@ public final class RaftLog implements StateLog {
     }
 
     /**
-     * Prepares this master for writing. The library fills a buffer byte by byte when it starts its first log file, which takes
-     * some 100 ms in a new process; on most masters this would happen at a change of the leader. Proposing a few commands
-     * that are refused, once the start is over, also makes the first real one faster.
+     * Warms up the write path. The library fills a buffer byte by byte when it opens its first log segment, which takes
+     * about 100 ms in a cold JVM and would usually happen during a leader change. Proposing a few commands that get
+     * rejected, once startup has finished, also speeds up the first real one.
      */
     private void warmUp() {
         try {
@@ -240,14 +239,14 @@ public final class RaftLog implements StateLog {
         return ReplicationProgress.of(division, settings.self().id(), lease, settings.election().heartbeat());
     }
 
-    /** The voting members, as far as this master knows. */
+    /** Returns the voting members, as known to this master. */
     public List<MasterMember> members() {
         return voters().stream().map(MasterMember::of).toList();
     }
 
     /**
-     * The voting members, and during a change also the previous ones. A master that is missing here cannot become a member
-     * again by itself.
+     * Returns the voting members, plus the previous ones during a membership change. A master that is not in this list
+     * cannot rejoin automatically.
      */
     public List<MasterMember> membersBeforeAndAfter() {
         RaftConfiguration now = division.getRaftConf();
@@ -259,13 +258,13 @@ public final class RaftLog implements StateLog {
         return settings.self();
     }
 
-    /** The other members that responded, the latest response first. */
+    /** Returns the other members that have responded, most recent first. */
     public List<MasterMember> others() {
         List<RaftPeerId> others = voters().stream().filter(id -> !id.equals(settings.self().id())).toList();
         return lease.latestFirst(others).stream().map(MasterMember::of).toList();
     }
 
-    /** Changes of the members and the leader, which only the leader can make. */
+    /** Returns the handler for membership and leadership changes, which only the leader can perform. */
     public Membership membership() {
         return new Membership(server, group, settings.self(), client, callIds,
                 () -> propose(StateCommands.changeRegistry(ChangeRegistry.getDefaultInstance())));
@@ -320,7 +319,7 @@ public final class RaftLog implements StateLog {
      */
     private boolean publish(Leadership now) {
         synchronized (listeners) {
-            // A failure is final, so a later result that was read before it is ignored.
+            // Failure is terminal, so ignore a stale result that was read before it.
             if (now.equals(leadership) || leadership instanceof Leadership.Failed) return false;
             leadership = now;
             noteLeader(now);
@@ -329,7 +328,10 @@ public final class RaftLog implements StateLog {
         }
     }
 
-    /** A leader that was replaced although its process has not ended was slow, or its machine is lost. */
+    /**
+     * Records the current leader. If the previous one was replaced without its process exiting, it was slow or its host
+     * was lost.
+     */
     @GuardedBy("listeners")
     private void noteLeader(Leadership now) {
         boolean isKnown = now instanceof Leadership.Leading || (now instanceof Leadership.Following(var _, var leader) && leader.isPresent());
@@ -345,7 +347,7 @@ public final class RaftLog implements StateLog {
         if (failure.isEmpty() && !info.isAlive()) failure = "its log was closed after a failure; see the preceding log lines for the cause";
         if (!failure.isEmpty()) return new Leadership.Failed(term, failure);
         if (info.isLeader()) {
-            // A leader that has not applied all entries of earlier terms yet has an outdated state.
+            // A leader that has not yet applied all entries from earlier terms has stale state.
             return info.isLeaderReady() ? new Leadership.Leading(term) : new Leadership.Following(term, Optional.empty());
         }
         RaftPeerId leader = info.getLeaderId();
@@ -358,13 +360,16 @@ public final class RaftLog implements StateLog {
                 : Optional.of(MasterMember.of(leader).address()));
     }
 
-    /** If no election came of it, the leader is probably there, and only refused a connection. */
+    /**
+     * Returns whether the leader was recently detected as dead. If no election followed, it is probably alive and
+     * merely refused one connection.
+     */
     private boolean isLost(LeaderProbe.Followed leader) {
         Lost last = lost;
         return last != null && leader.equals(last.leader) && ticker.since(last.sinceNanos).compareTo(FAST_POLL_TIME) < 0;
     }
 
-    /** Transfers leadership, so that no election is necessary, and leaves the Raft group. */
+    /** Transfers leadership to avoid an election timeout, then leaves the Raft group. */
     @Override
     public void close() throws IOException {
         transferLeadership();
@@ -376,7 +381,7 @@ public final class RaftLog implements StateLog {
         server.close();
     }
 
-    /** Stops without transferring leadership, as a killed process does. */
+    /** Stops without transferring leadership, like a killed process. */
     void abandon() throws IOException {
         probe.close();
         tolerance.close();
@@ -385,7 +390,10 @@ public final class RaftLog implements StateLog {
         server.close();
     }
 
-    /** Transfers leadership to another member that responds, if this master leads. This master continues as a follower. */
+    /**
+     * Transfers leadership to another responsive member if this master is the leader. This master continues as a
+     * follower.
+     */
     public void transferLeadership() {
         if (!(leadership instanceof Leadership.Leading) || others().isEmpty()) return;
         long startNanos = ticker.nanos();
@@ -402,7 +410,8 @@ public final class RaftLog implements StateLog {
                     reason = other.address() + ": " + notTaken.getMessage();
                 }
             }
-            // Tries again if the term has changed: the chosen master lost its election then, and this one was elected again.
+            // Retry if the term has changed, which means that the chosen master lost its election and this one was
+            // re-elected.
         } while (division.getInfo().getCurrentTerm() != term && ticker.since(startNanos).compareTo(TRANSFER_LIMIT) < 0);
         LOG.info("Failed to transfer leadership before shutdown; {}", reason);
     }

@@ -15,7 +15,10 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.server.protocol.RaftServerProtocol;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
-/** Wraps the library's messages in Kelp's own. They travel as bytes, because the library uses a relocated copy of protobuf. */
+/**
+ * Wraps the Raft library's messages in Kelp messages. They are sent as opaque bytes, because the library uses a shaded
+ * copy of protobuf.
+ */
 final class RaftMessages {
     private RaftMessages() {}
 
@@ -23,7 +26,7 @@ final class RaftMessages {
         return RaftMessage.newBuilder().setKind(kind).setBody(UnsafeByteOperations.unsafeWrap(message.toByteArray())).build();
     }
 
-    /** Passes a request to this master's Raft server and returns its response. */
+    /** Dispatches a request to this master's Raft server and returns the response. */
     static RaftMessage serve(RaftServerProtocol server, RaftMessage request) throws IOException {
         ByteString body = request.getBody();
         MessageLite reply = switch (request.getKind()) {
@@ -42,7 +45,7 @@ final class RaftMessages {
         return of(request.getKind(), reply);
     }
 
-    /** Files get these names, so they must not lead out of the directory of this master. */
+    /** Rejects path traversal, because these names are used for files in this master's directory. */
     private static void requireNames(SnapshotChunkProto part) throws IOException {
         boolean isPlain = part.getRequestId().indexOf('/') < 0 && part.getFileChunksList().stream()
                 .flatMap(file -> Arrays.stream(file.getFilename().split("/", -1))).noneMatch(name -> List.of("", ".", "..").contains(name));

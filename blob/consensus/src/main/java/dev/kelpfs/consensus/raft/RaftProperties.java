@@ -8,28 +8,30 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** Converts the settings to properties of the Raft library. */
+/** Converts the settings to Raft library properties. */
 final class RaftProperties {
     /**
-     * Entries after which a snapshot is considered. This limits the log and the time of a restart: a new process needs up to
-     * a millisecond for each entry.
+     * Number of entries after which a snapshot is considered. This bounds the log size and restart time: a cold JVM
+     * needs up to a millisecond per entry.
      */
     private static final int ENTRIES_BETWEEN_SNAPSHOTS = 128;
     private static final int SNAPSHOTS_KEPT = 2;
-    /** A follower that is further behind receives the snapshot. */
+    /** Entries retained for lagging followers. A follower that is further behind receives the snapshot. */
     private static final int ENTRIES_KEPT_FOR_FOLLOWERS = 64;
-    /** The smallest number of entries to remove at a time. */
+    /** Minimum number of entries to purge at a time. */
     private static final int MIN_PURGED = 32;
-    /** The largest command, with room for what the library adds to it. */
+    /** The maximum command size, plus headroom for the library's overhead. */
     private static final int MAX_ENTRY_BYTES = StateLog.MAX_COMMAND_BYTES + (64 << 10);
-    /** Bytes that the library's buffer needs besides an entry. */
+    /** Buffer bytes that the library needs in addition to an entry. */
     private static final int ENTRY_OVERHEAD_BYTES = 8;
-    /** Size of a log file. Only whole files are removed after a snapshot, and each start reads those that are left. */
+    /**
+     * Log segment size. Only whole segments are purged after a snapshot, and every startup reads the remaining ones.
+     */
     private static final String SEGMENT = "8KB";
 
     /**
-     * Shortest election timeout of a master that is probably the only member. It leaves time for others to respond, because
-     * members may have been added since the founding.
+     * Minimum election timeout for a master that is probably the only member. It leaves time for others to respond,
+     * because members may have been added since the cluster was created.
      */
     private static final Duration ALONE_TIMEOUT = Duration.ofMillis(100);
 
@@ -43,13 +45,13 @@ final class RaftProperties {
         RaftServerConfigKeys.setStorageDir(properties, List.of(settings.directory().toFile()));
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, time(settings.election().shortest()));
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, time(settings.election().longest()));
-        // Until there is a leader, the library waits for votes no longer than this timeout, too. A timeout that is too short
-        // for a response would lead to elections without end.
+        // Until there is a leader, this timeout also bounds the wait for votes. If it were too short for a response,
+        // elections would never end.
         boolean alone = settings.alone();
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, time(alone ? ALONE_TIMEOUT : settings.election().shortest()));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties,
                 time(alone ? ALONE_TIMEOUT.plus(ALONE_TIMEOUT) : settings.election().longest()));
-        // The library would close its server for good after a pause of a minute, as of a machine that was suspended.
+        // Otherwise the library permanently closes its server after a one-minute pause, such as a host suspend.
         RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
         RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(properties, true);

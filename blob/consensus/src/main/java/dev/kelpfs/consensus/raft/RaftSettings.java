@@ -6,14 +6,15 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Settings of a replicated log.
+ * Settings for a replicated log.
  *
  * @param directory where the Raft library keeps its files
- * @param group random id of this cluster's log, generated at founding
- * @param founders the first members of the cluster; empty for a master that is added later. Once the log holds a change of
- * members, the log counts
- * @param election how long masters wait before they elect a new leader
- * @param alone true if this master is probably the only member; it starts an election right after the log is opened
+ * @param group the random id of this cluster's log, generated at cluster creation
+ * @param founders the initial members; empty for a master that is added later. Membership changes in the log take
+ *     precedence
+ * @param election how long masters wait before electing a new leader
+ * @param alone whether this master is probably the only member, in which case it starts an election as soon as the log
+ *     is opened
  */
 public record RaftSettings(
         Path directory, MasterMember self, UUID group, List<MasterMember> founders, ElectionTimeout election, boolean alone) {
@@ -21,24 +22,25 @@ public record RaftSettings(
         founders = List.copyOf(founders);
     }
 
-    /** Settings of a master that is alone if it founded the cluster alone. */
+    /** Creates settings in which the master is considered alone if it is the sole founder. */
     RaftSettings(Path directory, MasterMember self, UUID group, List<MasterMember> founders, ElectionTimeout election) {
         this(directory, self, group, founders, election, founders.equals(List.of(self)));
     }
 
     /**
-     * The election timeout. A master that does not hear from the leader for a random time in this range starts an election.
+     * The election timeout range. A master that does not hear from the leader for a random time in this range starts an
+     * election.
      *
-     * @param shortest at least 50 ms
-     * @param longest above the shortest
-     * @param heartbeat the longest time between two calls of a leader to a follower; limited to a third of the shortest
-     * timeout, so that one or two calls may be late
+     * @param min the lower bound, at least 50 ms
+     * @param max the upper bound, greater than {@code min}
+     * @param heartbeat the maximum interval between a leader's calls to a follower; capped at a third of {@code min},
+     *     so that one or two calls may be late
      */
     public record ElectionTimeout(Duration shortest, Duration longest, Duration heartbeat) {
-        /** The heartbeat of SeaweedFS, used if the timeout allows it. */
+        /** SeaweedFS's heartbeat interval, used if the timeout allows it. */
         private static final Duration HEARTBEAT = Duration.ofMillis(300);
 
-        /** Replaces a dead leader within about a second. */
+        /** The default, which replaces a dead leader within about a second. */
         public static final ElectionTimeout DEFAULT = ElectionTimeout.from(Duration.ofMillis(300));
 
         private static final long MIN_MILLIS = 50;
@@ -55,12 +57,16 @@ public record RaftSettings(
             if (heartbeat.compareTo(limit) > 0) heartbeat = limit;
         }
 
-        /** The range from this time to twice this time, as SeaweedFS reads its flag. */
+        /** Returns the range from the given time to twice that time, which is how SeaweedFS interprets its flag. */
         public static ElectionTimeout from(Duration shortest) {
             return new ElectionTimeout(shortest, shortest.plus(shortest), HEARTBEAT);
         }
 
-        /** @param interval at least 1 ms */
+        /**
+         * Returns a copy with a different heartbeat interval.
+         *
+         * @param interval at least 1 ms
+         */
         public ElectionTimeout withHeartbeat(Duration interval) {
             return new ElectionTimeout(shortest, longest, interval);
         }

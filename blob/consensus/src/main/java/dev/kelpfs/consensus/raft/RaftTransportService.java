@@ -16,15 +16,15 @@ import org.apache.ratis.server.protocol.RaftServerProtocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gRPC service that receives the Raft messages of other masters. Refuses them while this master has no Raft server. Handles them on
- * threads of its own: virtual threads that are busy with thousands of servers would keep heartbeats waiting until another leader is
- * elected. Safe for all threads.
+ * The gRPC service that receives Raft messages from other masters, rejecting them while this master has no Raft server.
+ * It uses dedicated threads, because virtual threads busy with thousands of servers would delay heartbeats until
+ * another leader is elected. Thread-safe.
  */
 public final class RaftTransportService extends RaftTransportImplBase {
     /** Methods that may run on the event loop. */
     public static final Set<String> NON_BLOCKING = Set.of(RaftTransportGrpc.getExchangeMethod().getFullMethodName());
 
-    /** Each master sends one or two messages at a time, and repeats those that take too long. */
+    /** Each master sends one or two messages at a time, and retries those that time out. */
     private static final int MAX_THREADS = 32;
     private static final int IDLE_SECONDS = 60;
 
@@ -48,7 +48,7 @@ public final class RaftTransportService extends RaftTransportImplBase {
             answer.onError(Status.UNAVAILABLE.withDescription("this master has not joined a Raft group yet").asRuntimeException());
             return;
         }
-        // With a cancel handler, gRPC drops a response that nobody waits for instead of throwing an exception.
+        // With a cancel handler, gRPC drops the response to a cancelled call instead of throwing.
         if (answer instanceof ServerCallStreamObserver<RaftMessage> call) call.setOnCancelHandler(() -> { });
         try {
             threads.execute(() -> serve(server, request, answer));
@@ -63,8 +63,8 @@ public final class RaftTransportService extends RaftTransportImplBase {
         try {
             reply = RaftMessages.serve(server, request);
         } catch (IOException | RuntimeException refused) {
-            // The sender belongs to another cluster, or this server is still starting. The sender logs the refusal and tries
-            // again.
+            // The sender belongs to another cluster, or this server is still starting. The sender logs the rejection
+            // and retries.
             answer.onError(Status.FAILED_PRECONDITION.withDescription(String.valueOf(refused.getMessage())).asRuntimeException());
             return;
         }

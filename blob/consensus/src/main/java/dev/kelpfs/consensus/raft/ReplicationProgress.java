@@ -17,15 +17,15 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 
-/** Reads the replication progress of all members from the library. */
+/** Reads the replication progress of all members from the Raft library. */
 final class ReplicationProgress {
     private ReplicationProgress() {}
 
     /**
-     * The progress of all voting members, in the order of the configuration.
+     * Returns the progress of all voting members, in configuration order.
      *
-     * @param lease knows who has responded when; the library's own times include delays of elections
-     * @param heartbeat the longest time between two calls of a leader to a follower
+     * @param lease supplies the last response times; the library's own times include election delays
+     * @param heartbeat the maximum interval between a leader's calls to a follower
      */
     static List<MemberProgress> of(
             RaftServer.Division division, RaftPeerId self, LeadershipLease<RaftPeerId> lease, Duration heartbeat) {
@@ -47,13 +47,13 @@ final class ReplicationProgress {
 
     private record Follower(long behind, Duration silent) {}
 
-    /** The followers as the leader sees them. The library lists its values for them in the same order. */
+    /** Returns the leader's view of its followers. The library's two follower lists are in the same order. */
     private static Map<RaftPeerId, Follower> followers(RaftServer.Division division, DivisionInfo info) {
         RoleInfoProto role = info.getRoleInfoProto();
         long[] matchIndexes = info.getFollowerMatchIndices();
         List<ServerRpcProto> followerInfos = role.getLeaderInfo().getFollowerInfoList();
         Map<RaftPeerId, Follower> followers = new HashMap<>();
-        // The master stopped leading, or the members changed, between the two calls. The next call returns all of them again.
+        // Leadership or membership changed between the two calls. The next call will return complete data.
         if (matchIndexes == null || followerInfos.size() != matchIndexes.length) return followers;
         TermIndex last = division.getRaftLog().getLastEntryTermIndex();
         for (int i = 0; i < matchIndexes.length; i++) {

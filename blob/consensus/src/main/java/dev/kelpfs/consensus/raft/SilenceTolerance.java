@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delays elections by {@link ElectionDelay}, because the timeouts of the library are fixed. A follower repeats the last heartbeat of a
- * silent leader to itself; Raft allows that, as every message may arrive twice and late. A leader counts a follower as responsive whose
- * response is still to come. Safe for all threads.
+ * Delays elections by the {@link ElectionDelay}, since the Raft library's timeouts are fixed. A follower replays a
+ * silent leader's last heartbeat to itself, which is safe because Raft tolerates duplicated and delayed messages. A
+ * leader treats a follower with a call in flight as responsive. Thread-safe.
  */
 final class SilenceTolerance implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SilenceTolerance.class);
@@ -36,12 +36,12 @@ final class SilenceTolerance implements AutoCloseable {
     private final Duration heartbeat;
     private final AtomicReference<ElectionDelay> delay = new AtomicReference<>(ElectionDelay.NONE);
     private final Map<RaftPeerId, Called> followers = new ConcurrentHashMap<>();
-    /** A platform thread: busy virtual threads would keep it waiting. */
+    /** A platform thread, so that busy virtual threads cannot starve it. */
     private final Thread thread = Thread.ofPlatform().daemon().name("kelp-raft-silence").unstarted(this::run);
     private volatile @Nullable Heard heard;
     private volatile @Nullable RaftServerProtocol server;
 
-    /** The last message of a leader, without its entries. */
+    /** The last message from a leader, without its entries. */
     private record Heard(AppendEntriesRequestProto message, long nanos) {
         boolean isSameLeader(AppendEntriesRequestProto other) {
             return message.getLeaderTerm() == other.getLeaderTerm()
@@ -49,7 +49,7 @@ final class SilenceTolerance implements AutoCloseable {
         }
     }
 
-    /** A follower of this master. */
+    /** The call state of one of this master's followers. */
     private static final class Called {
         private final FollowerInfo info;
         private volatile long respondedNanos;
@@ -61,37 +61,42 @@ final class SilenceTolerance implements AutoCloseable {
         }
     }
 
-    /** @param heartbeat the longest time between two calls of a leader to a follower */
+    /**
+     * Creates the tolerance.
+     *
+     * @param heartbeat the maximum interval between a leader's calls to a follower
+     */
     SilenceTolerance(Ticker ticker, Duration heartbeat) {
         this.ticker = ticker;
         this.heartbeat = heartbeat;
     }
 
-    /** Starts to measure pauses. */
+    /** Starts measuring pauses. */
     void start() {
         thread.start();
     }
 
-    /** The Raft server of this master, as other masters are to call it. */
+    /** Wraps this master's Raft server to observe calls from other masters. */
     RaftServerProtocol watching(RaftServerProtocol raftServer) {
         server = raftServer;
         return new Watched(raftServer);
     }
 
-    /** This master leads, and will call this follower. */
+    /** Registers a follower when this master becomes the leader. */
     void leads(FollowerInfo follower) {
-        // Otherwise the library sends an empty heartbeat first, and the first entry of the term only after the response.
+        // Otherwise the library sends an empty heartbeat first, and waits for the response before sending the term's
+        // first entry.
         follower.updateLastRpcResponseTime();
         followers.put(follower.getId(), new Called(follower, ticker.nanos()));
     }
 
-    /** A call to a follower begins. */
+    /** Records that a call to a follower has started. */
     void calls(RaftPeerId follower) {
         Called called = followers.get(follower);
         if (called != null) called.isCalling = true;
     }
 
-    /** A call to a follower has ended. */
+    /** Records that a call to a follower has finished. */
     void called(RaftPeerId follower, boolean hasResponded) {
         Called called = followers.get(follower);
         if (called == null) return;
@@ -99,12 +104,12 @@ final class SilenceTolerance implements AutoCloseable {
         if (hasResponded) called.respondedNanos = ticker.nanos();
     }
 
-    /** Another master leads although the process of the last one may still run. */
+    /** Records a leader change in which the previous leader's process may still be running. */
     void leaderChanged() {
         change(before -> before.afterChange(ticker.nanos()));
     }
 
-    /** The process of the leader has ended, so there is nothing to wait for. */
+    /** Records that the leader's process has exited, so there is no reason to delay. */
     void leaderIsGone() {
         heard = null;
     }
@@ -129,7 +134,7 @@ final class SilenceTolerance implements AutoCloseable {
         }
     }
 
-    /** Waits for one heartbeat, and does what is due then. */
+    /** Sleeps for one heartbeat interval, then performs any work that is due. */
     void turn() throws InterruptedException {
         long start = ticker.nanos();
         ticker.sleep(heartbeat);
@@ -162,7 +167,7 @@ final class SilenceTolerance implements AutoCloseable {
         thread.interrupt();
     }
 
-    /** Notes what the leader sends. */
+    /** Records messages from the leader. */
     private final class Watched implements RaftServerProtocol {
         private final RaftServerProtocol whole;
 

@@ -1,8 +1,9 @@
 /**
- * Replicates the masters' state as a log, using a Raft library. Start at {@link dev.kelpfs.consensus.raft.RaftLog}.
+ * Replicates the masters' state as a log, using a Raft library. Start with {@link dev.kelpfs.consensus.raft.RaftLog}.
  *
- * <p>The library's messages travel over the masters' own gRPC ports ({@link dev.kelpfs.consensus.raft.RaftTransportService},
- * {@code GrpcTransport}); nothing of the library leaves this package.
+ * <p>The library's messages travel over the masters' existing gRPC ports
+ * ({@link dev.kelpfs.consensus.raft.RaftTransportService}, {@code GrpcTransport}). No library type escapes this
+ * package.
  */
 @NullMarked
 package dev.kelpfs.consensus.raft;

@@ -1,8 +1,8 @@
 package dev.kelpfs.consensus.state;
 
-/** The result of applying one command. No case is an error, and all masters get the same result. */
+/** The result of applying one command. No variant is an error, and all masters compute the same result. */
 public sealed interface ApplyResult {
-    /** The cluster has this id, from this command or an earlier one. */
+    /** The cluster's id, set by this command or an earlier one. */
     record Founded(String clusterId) implements ApplyResult {}
 
     /** The keys {@code first} to {@code first + count - 1} are reserved for the proposer. */
@@ -17,9 +17,9 @@ public sealed interface ApplyResult {
     /** The change was applied to the list of removed masters. */
     record MastersChanged() implements ApplyResult {}
 
-    /** The masters repair as an administrator wants it. */
+    /** The administrator's repair instructions were applied. */
     record RepairsInstructed() implements ApplyResult {}
 
-    /** Nothing was changed, because the command is invalid in this state. */
+    /** The command is invalid in the current state and changed nothing. */
     record Refused(String reason) implements ApplyResult {}
 }

@@ -9,12 +9,12 @@ import java.util.Objects;
 import java.util.zip.CRC32C;
 
 /**
- * A small file that is always replaced as a whole, big-endian:
+ * A small checksummed file that is always replaced atomically. Big-endian layout:
  *
  * <pre>
  *  0  8 bytes  magic
- *  8  u32      version of this format, 1
- * 12  u32      CRC-32C of what follows
+ *  8  u32      format version, 1
+ * 12  u32      CRC-32C of the content
  * 16  content
  * </pre>
  */
@@ -41,9 +41,9 @@ public final class ChecksummedFile {
     /**
      * Reads the content.
      *
-     * @param what the expected kind of file, for the message
-     * @throws CorruptStateException if the file is damaged; a crash cannot be the reason, because the file is never changed in
-     * place
+     * @param description the expected kind of file, for error messages
+     * @throws CorruptStateException if the file is corrupt; a crash cannot be the cause, because the file is never
+     *     modified in place
      */
     public static ByteBuffer read(Disk disk, Path path, long magic, String what) throws IOException {
         try (DiskFile file = disk.open(path, Disk.Open.READ)) {

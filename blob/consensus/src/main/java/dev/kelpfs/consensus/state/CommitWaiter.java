@@ -5,15 +5,15 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.ExecutionException;
 
-/** Commits a command and waits for the result, for callers that cannot continue without it. */
+/** Commits a command synchronously, for callers that cannot proceed without the result. */
 public final class CommitWaiter {
     private CommitWaiter() {}
 
     /**
-     * Waits until the command is applied.
+     * Proposes a command and blocks until it is applied.
      *
-     * @param failure what fails without this command, for the message
-     * @throws IOException if it was not committed, or was refused; the message begins with {@code failure}
+     * @param failure the prefix for error messages, describing the failed operation
+     * @throws IOException if the command was not committed or was rejected; the message starts with {@code failure}
      */
     public static ApplyResult now(StateLog log, MasterCommand command, String failure) throws IOException {
         try {

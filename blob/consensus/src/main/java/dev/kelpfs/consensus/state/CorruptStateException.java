@@ -3,7 +3,7 @@ package dev.kelpfs.consensus.state;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A state file is damaged in a way that a crash cannot cause. Nothing was changed. */
+/** Thrown when a state file is corrupt in a way that a crash cannot explain. Nothing was modified. */
 public final class CorruptStateException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -7,26 +7,27 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The names of files that filers have served, also while no filer serves them: their files still have data in the cluster. Names are known
- * by the signature of their store, so that a filer may change its address and its group. Guarded like {@link MasterState}.
+ * The metadata stores that filers have served, including those with no running filer, whose files still have data in
+ * the cluster. Stores are identified by signature, so a filer may change its address and group. Guarded by the same
+ * lock as {@link MasterState}.
  */
 public final class FilerRegistry {
     private final NavigableMap<String, RegisteredFiler> filers = new TreeMap<>();
 
     FilerRegistry() {}
 
-    /** One entry for each store, and one for each group whose filers do not tell their stores. */
+    /** Returns one entry per store, plus one per group whose filers do not report a store. */
     public Collection<RegisteredFiler> all() {
         return Collections.unmodifiableCollection(filers.values());
     }
 
-    /** Replaces what is known of these names, or removes them. */
+    /** Replaces or removes the entry for a metadata store. */
     void put(RegisteredFiler filer) {
         if (filer.getForgotten()) filers.remove(key(filer));
         else filers.put(key(filer), filer);
     }
 
-    /** What tells the names of one filer from those of others. */
+    /** Returns the key that identifies a filer's metadata store. */
     public static String key(RegisteredFiler filer) {
         return filer.getStore() == 0 ? "group " + filer.getGroup() : "store " + Integer.toHexString(filer.getStore());
     }

@@ -3,14 +3,14 @@ package dev.kelpfs.consensus.state;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Whether a master responds to the leader. */
+/** A master's responsiveness to the leader. */
 public enum LeaderContact {
     LEADS("leader"),
     OK("ok"),
-    /** It missed five heartbeats: it has just crashed, is paused, or is hard to reach. */
+    /** Missed five heartbeats: it has just crashed, is paused, or has poor connectivity. */
     LATE("late"),
     SILENT("not responding"),
-    /** Only the leader knows. */
+    /** Unknown, because this master is not the leader. */
     UNKNOWN("");
 
     private static final int LATE_HEARTBEATS = 5;
@@ -23,22 +23,22 @@ public enum LeaderContact {
         this.text = text;
     }
 
-    /** The text for status pages; empty for {@link #UNKNOWN}. */
+    /** Returns the label for status pages; empty for {@link #UNKNOWN}. */
     public String words() {
         return text;
     }
 
-    /** True if the master is late or silent. */
+    /** Returns whether the master is late or silent. */
     public boolean isLateOrSilent() {
         return this == LATE || this == SILENT;
     }
 
     /**
-     * Pure function.
+     * Classifies a master's responsiveness.
      *
-     * @param silentFor time since its last response; empty if this master does not know it
-     * @param heartbeat the longest time between two calls of a leader to a master
-     * @param leads true for the leader itself
+     * @param silentFor the time since its last response, or empty if unknown to this master
+     * @param heartbeat the maximum interval between a leader's calls to a master
+     * @param leads whether it is the leader itself
      */
     public static LeaderContact of(boolean leads, Optional<Duration> silentFor, Duration heartbeat) {
         if (leads) return LEADS;

@@ -3,12 +3,12 @@ package dev.kelpfs.consensus.state;
 import dev.kelpfs.core.ServerAddress;
 import java.util.Optional;
 
-/** The role of this master: leading, following, or failed. */
+/** This master's role: leader, follower, or failed. */
 public sealed interface Leadership {
-    /** The term in which this role was observed; it grows with every election. */
+    /** Returns the term in which this role was observed. It increases with every election. */
     long term();
 
-    /** This master leads: only its commands can be committed in this term. */
+    /** This master is the leader: only its commands can be committed in this term. */
     record Leading(long term) implements Leadership {
         @Override
         public boolean equals(Object other) {
@@ -21,7 +21,7 @@ public sealed interface Leadership {
         }
     }
 
-    /** Another master leads, or no leader is known. */
+    /** Another master is the leader, or no leader is known. */
     record Following(long term, Optional<ServerAddress> leader) implements Leadership {
         @Override
         public boolean equals(Object other) {
@@ -34,6 +34,6 @@ public sealed interface Leadership {
         }
     }
 
-    /** The log has failed; this process cannot commit anything any more. */
+    /** The log has failed, and this process can no longer commit. */
     record Failed(long term, String reason) implements Leadership {}
 }

@@ -22,14 +22,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The log of a single master, which leads as long as the log is open. One thread writes; commands that are proposed during a
- * sync are written together in the next batch. After a failed write or sync the log accepts no more commands, because the
- * content of the disk is unknown. Ids that were reserved before stay valid.
+ * The log of a standalone master, which is the leader while the log is open. A single thread writes, and commands
+ * proposed during a sync are group-committed in the next batch. After a failed write or sync, the log rejects all
+ * commands because the on-disk state is unknown. Previously reserved ids remain valid.
  */
 public final class LocalLog implements StateLog {
     private static final Logger LOG = LoggerFactory.getLogger(LocalLog.class);
 
-    /** A single master has no elections. */
+    /** The term is constant, because a standalone master has no elections. */
     private static final long TERM = 1;
     private static final int QUEUE_LIMIT = 4096;
     private static final int BATCH_LIMIT = 1024;
@@ -38,7 +38,7 @@ public final class LocalLog implements StateLog {
 
     private record Proposal(MasterCommand command, CompletableFuture<ApplyResult> result) {}
 
-    /** Tells the writer to stop. */
+    /** Poison pill that stops the writer. */
     private static final Proposal CLOSE = new Proposal(MasterCommand.getDefaultInstance(), new CompletableFuture<>());
 
     private final SingleMasterFiles files;
@@ -49,12 +49,12 @@ public final class LocalLog implements StateLog {
     private final Thread writer;
 
     private final ReentrantLock stateGuard = new ReentrantLock();
-    /** Guarded by {@link #stateGuard}; only the writer changes it. */
+    /** Modified only by the writer. Guarded by {@code stateLock}. */
     private final MasterState state;
 
     /**
-     * Written under the guard of the listeners, so that they hear of changes in order, and under that of {@link #queue}, so
-     * that no command is queued after the log has failed or was closed. Final once it has failed.
+     * Written while holding both {@link #listeners}, so that listeners see changes in order, and {@link #queue}, so
+     * that no command is queued after the log has failed or closed. Failure is terminal.
      */
     private volatile Leadership leadership = new Leadership.Leading(TERM);
 
@@ -67,11 +67,11 @@ public final class LocalLog implements StateLog {
     }
 
     /**
-     * Opens the log in {@code directory}, and creates the directory if it is missing.
+     * Opens the log in {@code directory}, creating the directory if necessary.
      *
-     * @param owner the name of this process, for the error message of another process that finds the directory locked
-     * @throws CorruptStateException if a file is damaged
-     * @throws IOException if the directory cannot be used or another process holds it for longer than 15 seconds
+     * @param owner describes this process, for the error shown by another process that finds the directory locked
+     * @throws CorruptStateException if a file is corrupt
+     * @throws IOException if the directory is unusable, or another process keeps it locked for more than 15 seconds
      */
     public static LocalLog open(Disk disk, Path directory, Ticker ticker, String owner) throws IOException {
         return open(disk, directory, ticker, owner, DEFAULT_COMPACT_BYTES);
@@ -89,9 +89,9 @@ public final class LocalLog implements StateLog {
     }
 
     /**
-     * Opens the log for a caller that holds the lock of the directory.
+     * Opens the log for a caller that already holds the directory lock.
      *
-     * @param lock closed with the log; still belongs to the caller if this method fails
+     * @param lock closed with the log; the caller retains ownership if this method fails
      */
     public static LocalLog open(Disk disk, Path directory, DiskLock lock) throws IOException {
         return open(disk, directory, lock, DEFAULT_COMPACT_BYTES);
@@ -103,17 +103,17 @@ public final class LocalLog implements StateLog {
         return log;
     }
 
-    /** True if the directory holds the log of a single master. */
+    /** Returns whether the directory holds a standalone master's log. */
     public static boolean exists(Disk disk, Path directory) {
         return SingleMasterFiles.exist(disk, directory);
     }
 
-    /** Removes the log of a single master, which must not be open. */
+    /** Deletes a standalone master's log, which must not be open. */
     public static void delete(Disk disk, Path directory) throws IOException {
         SingleMasterFiles.delete(disk, directory);
     }
 
-    /** True if an incomplete write was removed from the end of the log. It may have held the last reservation of ids. */
+    /** Returns whether a torn write was truncated from the end of the log. It may have held the last id reservation. */
     public boolean tailWasCut() {
         return tailWasCut;
     }
@@ -150,7 +150,7 @@ public final class LocalLog implements StateLog {
         return leadership;
     }
 
-    /** True even if nothing can be written any more, because no other master can lead. */
+    /** Always returns true, even after a write failure, because no other master can lead. */
     @Override
     public boolean holdsLease() {
         return true;
@@ -224,7 +224,7 @@ public final class LocalLog implements StateLog {
     /**
      * Stops accepting commands.
      *
-     * @return the commands that are still queued, if they are to be dropped
+     * @return the queued commands, if they are to be dropped
      */
     private List<Proposal> stopAccepting(String reason, boolean giveUp) {
         List<Proposal> waiting = new ArrayList<>();
@@ -247,7 +247,7 @@ public final class LocalLog implements StateLog {
         files.close();
     }
 
-    /** Does the same, but keeps the lock of the directory, which belongs to the caller from then on. The state can still be read. */
+    /** Like {@link #close}, but keeps the directory lock and transfers it to the caller. The state remains readable. */
     public DiskLock closeKeepingLock() throws IOException {
         stop();
         return files.closeKeepingLock();
@@ -258,7 +258,7 @@ public final class LocalLog implements StateLog {
         stopAccepting("this master is shutting down", false);
         while (writer.isAlive()) {
             try {
-                // Both steps have a time limit, because the writer may have failed and stopped reading the queue.
+                // Both steps use a timeout, because the writer may have failed and stopped draining the queue.
                 boolean queued = queue.contains(CLOSE) || queue.offer(CLOSE, 1, TimeUnit.SECONDS);
                 if (queued) writer.join(Duration.ofSeconds(1));
             } catch (InterruptedException again) {

@@ -9,24 +9,24 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * Commands that were synced together, as stored in the log, big-endian:
+ * A batch of commands that were synced together. Big-endian layout in the log:
  *
  * <pre>
  *  0  u32  magic "KMB1"
- *  4  u32  bytes of the payload
+ *  4  u32  payload length in bytes
  *  8  u64  index of the first command
  * 16  u32  number of commands, at least 1
  * 20  u32  CRC-32C of bytes 4 to 19 and the payload
- * 24  payload: per command u32 length and a kelp_pb.MasterCommand
+ * 24  payload: for each command, a u32 length and a kelp_pb.MasterCommand
  * </pre>
  *
- * <p>Each batch is written after the one before it was synced. An unreadable batch at the end is therefore a write that a crash
- * interrupted, and no proposer was told that it succeeded. An unreadable batch <em>before</em> a readable one means damage.
+ * <p>Each batch is written only after the previous one has been synced. An unreadable batch at the end is therefore a
+ * torn write that was never acknowledged. An unreadable batch <em>before</em> a readable one is corruption.
  */
 record LogBatch(long firstIndex, List<MasterCommand> commands) {
     static final int HEADER_BYTES = 24;
 
-    /** Limit for writing a batch. A larger length in the file means damage. */
+    /** Maximum payload size. A larger length in the file indicates corruption. */
     static final int MAX_PAYLOAD_BYTES = 128 << 20;
 
     private static final int MAGIC = 0x4B4D4231;
@@ -51,12 +51,12 @@ record LogBatch(long firstIndex, List<MasterCommand> commands) {
         return out.flip();
     }
 
-    /** Size of the whole batch at {@code offset} in bytes. Only valid after {@link #decode} accepted the batch. */
+    /** Returns the total size of the batch at {@code offset}. Only valid after {@link #decode} has accepted it. */
     static int bytesAt(ByteBuffer log, int offset) {
         return HEADER_BYTES + log.getInt(offset + 4);
     }
 
-    /** Decodes the batch at {@code offset}; empty if there is no intact one. */
+    /** Decodes the batch at {@code offset}, or returns empty if it is not intact. */
     static Optional<LogBatch> decode(ByteBuffer log, int offset) {
         if (log.limit() - offset < HEADER_BYTES || log.getInt(offset) != MAGIC) return Optional.empty();
         int payload = log.getInt(offset + 4);
@@ -79,7 +79,7 @@ record LogBatch(long firstIndex, List<MasterCommand> commands) {
         return Optional.of(new LogBatch(log.getLong(offset + 8), commands));
     }
 
-    /** True if an intact batch starts anywhere after {@code offset}. */
+    /** Returns whether an intact batch starts anywhere after {@code offset}. */
     static boolean anyAfter(ByteBuffer log, int offset) {
         for (int at = offset + 1; at <= log.limit() - HEADER_BYTES; at++) {
             if (log.getInt(at) == MAGIC && decode(log, at).isPresent()) return true;

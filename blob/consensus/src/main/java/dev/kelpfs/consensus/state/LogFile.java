@@ -13,17 +13,17 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * The log of a single master as a file: a header, then {@link LogBatch}es. Big-endian header:
+ * A standalone master's log file: a header followed by {@link LogBatch}es. Big-endian header:
  *
  * <pre>
  *  0  8 bytes  "KELPMLOG"
- *  8  u32      version of this format, 1
- * 12  u64      index of the first command that may stand here
+ *  8  u32      format version, 1
+ * 12  u64      index of the first command in this file
  * 20  u32      CRC-32C of bytes 0 to 19
  * </pre>
  *
- * <p>A new log is written under another name, and renamed when its header is durable, so a header is never incomplete. Used by one
- * thread.
+ * <p>A new log is written under a temporary name and renamed once its header is durable, so a header is never
+ * incomplete. Not thread-safe.
  */
 final class LogFile implements Closeable {
     static final int HEADER_BYTES = 24;
@@ -31,7 +31,7 @@ final class LogFile implements Closeable {
     private static final long MAGIC = 0x4B454C504D4C4F47L;
     private static final int VERSION = 1;
     private static final int CRC_AT = 20;
-    /** Limit for reading a log. Kelp never writes one of this size, because it takes a snapshot long before. */
+    /** Maximum log size that is read. Kelp never writes a log this large, because it takes a snapshot long before. */
     private static final long MAX_BYTES = 1L << 30;
 
     private final DiskFile file;
@@ -42,10 +42,10 @@ final class LogFile implements Closeable {
         this.bytes = bytes;
     }
 
-    /** An open log and its content. {@code tailWasCut} is true if an incomplete write was removed from its end. */
+    /** An open log and its content. {@code tailTruncated} is true if a torn write was removed from its end. */
     record Opened(LogFile log, long firstIndex, List<LogBatch> batches, boolean tailWasCut) {}
 
-    /** Creates an empty log whose first command will have this index. An existing log is replaced atomically. */
+    /** Creates an empty log starting at the given index, atomically replacing any existing log. */
     static LogFile create(Disk disk, Path path, long firstIndex) throws IOException {
         Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
         disk.delete(temporary);
@@ -63,9 +63,9 @@ final class LogFile implements Closeable {
     }
 
     /**
-     * Opens a log, checks all of it, and removes an incomplete write from its end.
+     * Opens and fully verifies a log, truncating a torn write at its end.
      *
-     * @throws CorruptStateException if it is damaged in a way that an interrupted write cannot cause
+     * @throws CorruptStateException if it is corrupt in a way that a torn write cannot explain
      */
     static Opened open(Disk disk, Path path) throws IOException {
         DiskFile file = disk.open(path, Disk.Open.READ_WRITE);
@@ -101,7 +101,7 @@ final class LogFile implements Closeable {
         file.sync();
     }
 
-    /** Appends a batch and syncs. After a failure the content of the file is unknown, so the caller must close it. */
+    /** Appends a batch and syncs. After a failure the file's content is unknown, so the caller must close it. */
     void append(LogBatch batch) throws IOException {
         ByteBuffer encoded = batch.encode();
         int length = encoded.remaining();
@@ -110,7 +110,7 @@ final class LogFile implements Closeable {
         bytes += length;
     }
 
-    /** Size of the file. */
+    /** Returns the file size. */
     long bytes() {
         return bytes;
     }

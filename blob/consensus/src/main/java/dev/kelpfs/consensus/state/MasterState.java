@@ -12,29 +12,35 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * The deterministic state machine of the masters. It uses no clock, no randomness and no I/O; the proposer puts such values into
- * the command. Not safe for use by several threads; the log that owns it guards it.
+ * The masters' deterministic state machine. It uses no clock, randomness or I/O; the proposer puts such values in the
+ * command. Not thread-safe; the owning log synchronizes access.
  *
- * <p>Invariants: the cluster id is set once. {@code highestKey} and {@code highestVolumeId} never decrease, and no range that was
- * ever reserved ends above them.
+ * <p>Invariants: the cluster id is set once. {@code highestKey} and {@code highestVolumeId} never decrease, and no
+ * reserved range ever extends past them.
  */
 public final class MasterState {
-    /** The highest version of commands and snapshots that this class can apply. */
+    /** The highest command and snapshot version that this class can apply. */
     public static final int VERSION = 3;
 
-    /** The version that older releases can read, too. It covers snapshots, and the commands that {@link StateCommands} gives no other. */
+    /**
+     * The baseline version, which older releases can also read. Used for snapshots, and for commands unless
+     * {@link StateCommands} assigns a higher one.
+     */
     static final int FIRST_VERSION = 1;
 
-    /** The largest key that can be reserved. The sum of a key and a count therefore never overflows. */
+    /** The largest key that can be reserved, so that a key plus a count never overflows. */
     public static final long LARGEST_KEY = Long.MAX_VALUE;
 
     /** The largest volume id that can be reserved. */
     public static final long LARGEST_VOLUME_ID = 0xffff_fffeL;
 
-    /** Limit for the list of removed masters, which is kept for ever. Administrators do not remove that many by hand. */
+    /**
+     * Maximum size of the list of removed masters, which is kept forever. Administrators never remove this many
+     * manually.
+     */
     private static final int MAX_TAKEN_OUT = 1000;
 
-    /** Limit for the repairs that administrators postpone one by one. */
+    /** Maximum number of individually postponed repairs. */
     private static final int MAX_POSTPONED = 1000;
 
     private long appliedIndex;
@@ -50,7 +56,7 @@ public final class MasterState {
     public MasterState() {}
 
     /**
-     * Restores the state from the message that {@link #snapshot()} made.
+     * Restores the state from a message created by {@link #snapshot()}.
      *
      * @throws UnknownVersionException if a newer release wrote it
      */
@@ -72,10 +78,10 @@ public final class MasterState {
     }
 
     /**
-     * Applies the command at {@code index} of the log.
+     * Applies the command at the given log index.
      *
      * @throws UnknownVersionException if a newer release wrote the command; the state is unchanged
-     * @throws IllegalArgumentException if the index is not the one after the last command
+     * @throws IllegalArgumentException if the index does not directly follow the last applied one
      */
     public ApplyResult apply(long index, MasterCommand command) throws UnknownVersionException {
         if (index != appliedIndex + 1) {
@@ -89,14 +95,14 @@ public final class MasterState {
             case CHANGE_REGISTRY -> change(command.getChangeRegistry());
             case CHANGE_MASTERS -> change(command.getChangeMasters());
             case INSTRUCT_REPAIRS -> instruct(command.getInstructRepairs());
-            // Newer releases add new kinds of changes under a higher version only, so this command is empty.
+            // Newer releases only add change types under a higher version, so this command is empty.
             case CHANGE_NOT_SET -> new ApplyResult.Refused("the command is empty");
         };
         appliedIndex = index;
         return applied;
     }
 
-    /** The whole state as a message; equal states give equal messages. */
+    /** Returns the entire state as a message. Equal states produce equal messages. */
     public MasterSnapshot snapshot() {
         MasterSnapshot.Builder snapshot = MasterSnapshot.newBuilder()
                 .setVersion(FIRST_VERSION)
@@ -114,42 +120,42 @@ public final class MasterState {
         return snapshot.build();
     }
 
-    /** Index of the last command applied; 0 before the first. */
+    /** Returns the index of the last applied command, or 0 if there is none. */
     public long appliedIndex() {
         return appliedIndex;
     }
 
-    /** The id of the cluster; empty before the cluster is founded. */
+    /** Returns the cluster id, or the empty string before the cluster is created. */
     public String clusterId() {
         return clusterId;
     }
 
-    /** The highest reserved key; 0 if there is none. */
+    /** Returns the highest reserved key, or 0 if there is none. */
     public long highestKey() {
         return highestKey;
     }
 
-    /** The highest reserved volume id; 0 if there is none. */
+    /** Returns the highest reserved volume id, or 0 if there is none. */
     public long highestVolumeId() {
         return highestVolumeId;
     }
 
-    /** Which volumes exist on which nodes. */
+    /** Returns the registry of which volumes are on which nodes. */
     public Registry registry() {
         return registry;
     }
 
-    /** The filers that the cluster has or had. */
+    /** Returns the registry of the cluster's current and former filers. */
     public FilerRegistry filers() {
         return filers;
     }
 
-    /** True if an administrator removed this master and has not added it again. */
+    /** Returns whether an administrator removed this master and has not re-added it. */
     public boolean isRemoved(ServerAddress master) {
         return mastersTakenOut.contains(master.http());
     }
 
-    /** What administrators told the masters about their own repairs. */
+    /** Returns the administrators' instructions for automatic repair. */
     public RepairInstructions repairs() {
         return repairs;
     }

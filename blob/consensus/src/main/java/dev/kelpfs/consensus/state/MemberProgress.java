@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The replication progress of one master, as this master sees it.
+ * One master's replication progress, as seen by this master.
  *
- * @param leads true if it is the leader
- * @param pulse whether it responds to the leader
- * @param entriesBehind number of log entries that it may not have yet; only the leader knows
- * @param silentFor time since its last response; known to the leader only, and not for the leader itself
+ * @param isLeader whether it is the leader
+ * @param contact its responsiveness to the leader
+ * @param entriesBehind the number of log entries that it may be missing; known only to the leader
+ * @param silentFor the time since its last response; known only to the leader, and empty for the leader itself
  */
 public record MemberProgress(
         ServerAddress address, boolean leads, LeaderContact pulse, OptionalLong entriesBehind, Optional<Duration> silentFor) {}

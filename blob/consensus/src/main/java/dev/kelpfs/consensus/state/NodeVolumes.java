@@ -12,20 +12,24 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The volumes of each node and the nodes of each volume. Sorted by node id, then by volume id, compared unsigned. Takes some 25 bytes for
- * a volume on a node, besides what it holds.
+ * A bidirectional index between nodes and their volumes, sorted by node id and then by unsigned volume id. Uses about
+ * 25 bytes per node-volume pair, excluding the value.
  *
- * @param <T> what is known about a volume on a node; equal ones should be the same object
+ * @param <T> the data stored per pair; equal values should be the same object
  */
 final class NodeVolumes<T> {
-    /** @param alone the id of the node as a list, for all volumes that no other node has */
+    /**
+     * One node's volumes.
+     *
+     * @param singleton a one-element list of the node's id, shared by all volumes that only this node holds
+     */
     private record OfNode<T>(List<String> alone, SortedVolumeMap<T> volumes) {}
 
     private final NavigableMap<String, OfNode<T>> byNode = new TreeMap<>();
-    /** Sorted node ids by volume id, the inverse of {@link #byNode}. */
+    /** Sorted node ids by volume id; the inverse of {@link #byNode}. */
     private final VolumeMap<List<String>> holders = new VolumeMap<>();
 
-    /** Makes the full form of what is known about a volume on a node. */
+    /** Expands the stored value for a node and volume into its full form. */
     @FunctionalInterface
     interface Form<T, F> {
         F of(String nodeId, int volumeId, T held);
@@ -44,7 +48,7 @@ final class NodeVolumes<T> {
         return all;
     }
 
-    /** Passes each volume of a node, with what is known about it. */
+    /** Visits each of a node's volumes with its stored value. */
     void forEach(String nodeId, BiConsumer<Integer, T> visitor) {
         OfNode<T> ofNode = byNode.get(nodeId);
         if (ofNode == null) return;
@@ -65,7 +69,7 @@ final class NodeVolumes<T> {
         return ofNode == null ? Optional.empty() : Optional.ofNullable(ofNode.volumes.get(volumeId));
     }
 
-    /** Ids of the nodes that have a volume, sorted. */
+    /** Returns the sorted ids of the nodes that hold a volume. */
     Collection<String> holders(int volumeId) {
         List<String> known = holders.get(volumeId);
         return known == null ? List.of() : known;

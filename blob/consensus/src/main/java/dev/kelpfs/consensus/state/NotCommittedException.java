@@ -1,6 +1,9 @@
 package dev.kelpfs.consensus.state;
 
-/** A command was not committed, or the result is unknown: the log has failed, is full, or another master leads now. */
+/**
+ * Thrown when a command was not committed or its outcome is unknown, because the log has failed, is full, or has a new
+ * leader.
+ */
 public final class NotCommittedException extends Exception {
     private static final long serialVersionUID = 1L;
 

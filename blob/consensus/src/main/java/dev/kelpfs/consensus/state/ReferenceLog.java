@@ -10,8 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The log of a master of SeaweedFS. For each entry: its length as 8 hex digits with spaces in front, a line end, and a message with the
- * name of a command (field 3) and its argument (field 4). Source: docs/protocol/master.md, State of SeaweedFS.
+ * Reads a SeaweedFS master's log. Each entry consists of its length as 8 space-padded hex digits, a newline, and a
+ * message with the command name (field 3) and argument (field 4). Source: docs/protocol/master.md, SeaweedFS master
+ * state.
  */
 final class ReferenceLog {
     private static final int LENGTH_DIGITS = 8;
@@ -21,7 +22,7 @@ final class ReferenceLog {
 
     private ReferenceLog() {}
 
-    /** The states in JSON that the log sets, in its order, up to the first entry that is damaged or cut short. */
+    /** Returns the JSON states recorded in the log, in order, up to the first corrupt or truncated entry. */
     static List<byte[]> states(ByteBuffer log) {
         List<byte[]> states = new ArrayList<>();
         while (log.remaining() > LENGTH_DIGITS) {

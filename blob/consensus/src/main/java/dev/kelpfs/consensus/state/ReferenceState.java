@@ -18,13 +18,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /**
- * State that a master of SeaweedFS left in the directory where this master starts. It is read once, when Kelp's own state
- * is empty, and never changed. A snapshot is made for some hundred volumes, so the ids of the newest ones are only in the log.
+ * State left by a SeaweedFS master in this master's directory. It is read once, while Kelp's own state is empty, and
+ * never modified. SeaweedFS only takes a snapshot every few hundred volumes, so the newest ids are only in the log.
  *
- * <p>{@code snapshot/<term>_<index>.ss}: 8 hex digits CRC-32 of what follows the line end, then JSON whose {@code state} is
- * JSON itself, in base64. For {@code log} see {@link ReferenceLog}. Source: docs/protocol/master.md, State of SeaweedFS.
+ * <p>{@code snapshot/<term>_<index>.ss} holds 8 hex digits with the CRC-32 of everything after the newline, then JSON
+ * whose {@code state} field is base64-encoded JSON. For {@code log}, see {@link SeaweedLog}. Source:
+ * docs/protocol/master.md, SeaweedFS master state.
  *
- * @param clusterId empty if it had none
+ * @param clusterId the cluster id, or empty if it had none
  */
 public record ReferenceState(String clusterId, long highestVolumeId) {
     private static final Logger LOG = LoggerFactory.getLogger(ReferenceState.class);
@@ -44,13 +45,13 @@ public record ReferenceState(String clusterId, long highestVolumeId) {
         }
     }
 
-    /** Created on first use, because this is expensive and hardly any master finds such state. */
+    /** Lazy holder, because the mapper is expensive to create and few masters ever find such state. */
     private static final class Json {
         static final ObjectMapper MAPPER = new ObjectMapper();
     }
 
     /**
-     * Reads the newest intact snapshot, and the log.
+     * Reads the newest intact snapshot and the log.
      *
      * @param directory {@code <mdir>/m<port>}
      */
@@ -69,7 +70,7 @@ public record ReferenceState(String clusterId, long highestVolumeId) {
         return state;
     }
 
-    /** The cluster id is set once, the other one only grows. */
+    /** Merges a later state: the cluster id is set once, and the volume id only increases. */
     private ReferenceState with(ReferenceState later) {
         return new ReferenceState(clusterId.isEmpty() ? later.clusterId : clusterId, Math.max(highestVolumeId, later.highestVolumeId));
     }

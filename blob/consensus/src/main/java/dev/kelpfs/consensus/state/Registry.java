@@ -15,41 +15,44 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The replicated registry: which node has which volumes and erasure coded shards. It holds no sizes and no free space. A
- * replica may belong to a node that is not in the registry. Sorted, so that equal content has one form. Guarded like
+ * The replicated registry of which nodes hold which volumes and EC shards. It stores no sizes or free space. A replica
+ * may belong to an unregistered node. Sorted, so that equal content has a canonical form. Guarded by the same lock as
  * {@link MasterState}.
  */
 public final class Registry {
-    /** With more different ones, for example very many collections, some objects exist several times. */
+    /**
+     * Maximum size of the intern table. With more distinct values, for example with very many collections, some are
+     * duplicated.
+     */
     private static final int MAX_SHARED = 10_000;
 
     private final NavigableMap<String, RegisteredNode> nodes = new TreeMap<>();
-    /** Replicas without the ids of their nodes and volumes, so that most of them are the same few objects. */
+    /** Replicas with their node and volume ids cleared, so that most share the same few objects. */
     private final NodeVolumes<RegisteredReplica> replicas = new NodeVolumes<>();
-    /** The objects that {@link #replicas} shares. */
+    /** Intern table for the values in {@link #replicas}. */
     private final Map<RegisteredReplica, RegisteredReplica> shared = new HashMap<>();
     /** Each entry has at least one shard. */
     private final NodeVolumes<RegisteredShards> shards = new NodeVolumes<>();
-    /** Volumes that a node has files of but does not serve, the inverse of what nodes report. */
+    /** Volumes whose files a node has but does not serve, indexed from the nodes' reports. */
     private final NodeVolumes<Boolean> unserved = new NodeVolumes<>();
-    /** Volumes that a node had and does not report any more, though nobody deleted them. */
+    /** Volumes that a node no longer reports, although they were not deleted. */
     private final NodeVolumes<MissingVolume> missing = new NodeVolumes<>();
 
-    /** For each node the number of the last change of its entry, its replicas or its shards. */
+    /** Per node, the sequence number of the last change to its entry, replicas or shards. */
     private final Map<String, Long> changes = new HashMap<>();
     private long lastChange;
 
     /**
-     * The nodes that are up, each with the number of its last change.
+     * The nodes that are up, each with the sequence number of its last change.
      *
-     * @param registry stands for the registry that counted. After this master received a snapshot it is another one, whose numbers say
-     *     nothing about those of the old one
+     * @param registry identifies the registry that issued the numbers. Installing a snapshot creates a new registry,
+     *     whose numbers are not comparable with the old ones
      */
     public record UpNodes(Object registry, Map<String, Long> changes) {}
 
     Registry() {}
 
-    /** The nodes that are up, and when each of them changed; a copy. */
+    /** Returns a copy of the nodes that are up, with their change numbers. */
     public UpNodes upNodes() {
         Map<String, Long> up = new TreeMap<>();
         for (RegisteredNode node : nodes.values()) {
@@ -62,7 +65,7 @@ public final class Registry {
         changes.put(nodeId, ++lastChange);
     }
 
-    /** All nodes by id. */
+    /** Returns all nodes, ordered by id. */
     public Collection<RegisteredNode> nodes() {
         return Collections.unmodifiableCollection(nodes.values());
     }
@@ -71,19 +74,19 @@ public final class Registry {
         return Optional.ofNullable(nodes.get(id));
     }
 
-    /** True if the node is registered and was up when the leader last changed its entry. */
+    /** Returns whether the node is registered and was up when the leader last updated its entry. */
     public boolean isUp(String nodeId) {
         return node(nodeId).filter(RegisteredNode::getUp).isPresent();
     }
 
-    /** The replicas of one node by volume id. */
+    /** Returns a node's replicas, ordered by volume id. */
     public Collection<RegisteredReplica> replicas(String nodeId) {
         return replicas.of(nodeId, Registry::replica);
     }
 
     /**
-     * The replicas of one node by volume id, without the ids of node and volume. Makes no object for each, because a new leader compares
-     * all volumes of the cluster.
+     * Returns a node's replicas keyed by volume id, with the node and volume ids cleared. Avoids allocating a message
+     * per replica, because a new leader compares every volume in the cluster.
      */
     public Map<Integer, RegisteredReplica> replicasById(String nodeId) {
         Map<Integer, RegisteredReplica> byId = HashMap.newHashMap(replicas.count(nodeId));
@@ -91,7 +94,7 @@ public final class Registry {
         return byId;
     }
 
-    /** The replica of a volume on one node. */
+    /** Returns a node's replica of a volume. */
     public Optional<RegisteredReplica> replica(String nodeId, int volumeId) {
         return replicas.find(nodeId, volumeId).map(held -> replica(nodeId, volumeId, held));
     }
@@ -100,57 +103,57 @@ public final class Registry {
         return held.toBuilder().setNodeId(nodeId).setVolumeId(volumeId).build();
     }
 
-    /** Ids of the nodes that have a replica of a volume that is not erasure coded. */
+    /** Returns the ids of the nodes that hold a regular (non-EC) replica of a volume. */
     public Collection<String> holders(int volumeId) {
         return replicas.holders(volumeId);
     }
 
-    /** The shards on one node, by volume id. */
+    /** Returns a node's shards, ordered by volume id. */
     public Collection<RegisteredShards> shards(String nodeId) {
         return shards.of(nodeId, Registry::itself);
     }
 
-    /** The shards of one volume on one node. */
+    /** Returns a node's shards of one volume. */
     public Optional<RegisteredShards> shards(String nodeId, int volumeId) {
         return shards.find(nodeId, volumeId);
     }
 
-    /** Ids of the nodes that have shards of a volume. */
+    /** Returns the ids of the nodes that hold shards of a volume. */
     public Collection<String> shardHolders(int volumeId) {
         return shards.holders(volumeId);
     }
 
-    /** Ids of the nodes that have files of a volume but do not serve it. */
+    /** Returns the ids of the nodes that have a volume's files but do not serve it. */
     public Collection<String> refusing(int volumeId) {
         return unserved.holders(volumeId);
     }
 
-    /** Volumes that a node had and does not report any more, though nobody deleted them. */
+    /** Returns the volumes that a node no longer reports, although they were not deleted. */
     public Collection<MissingVolume> missing(String nodeId) {
         return missing.of(nodeId, Registry::itself);
     }
 
-    /** Ids of the nodes on which a volume is missing. */
+    /** Returns the ids of the nodes from which a volume is missing. */
     public Collection<String> missingOn(int volumeId) {
         return missing.holders(volumeId);
     }
 
-    /** The number of volumes on a node, including erasure coded ones, those that it does not serve, and missing ones. */
+    /** Returns the number of volumes on a node, including erasure-coded, unserved and missing ones. */
     public int volumes(String nodeId) {
         return replicas.count(nodeId) + shards.count(nodeId) + unserved.count(nodeId) + missing.count(nodeId);
     }
 
-    /** All replicas by node and volume id. */
+    /** Returns all replicas, ordered by node and volume id. */
     List<RegisteredReplica> replicas() {
         return replicas.all(Registry::replica);
     }
 
-    /** All missing volumes by node and volume id. */
+    /** Returns all missing volumes, ordered by node and volume id. */
     public List<MissingVolume> missing() {
         return missing.all(Registry::itself);
     }
 
-    /** All shards by node and volume id. */
+    /** Returns all shards, ordered by node and volume id. */
     List<RegisteredShards> shards() {
         return shards.all(Registry::itself);
     }
@@ -174,20 +177,20 @@ public final class Registry {
         changed(replica.getNodeId());
     }
 
-    /** Replaces the node's shards of this volume; removes the entry if there are no shards. */
+    /** Replaces the node's shards of a volume, or removes the entry if there are none. */
     void put(RegisteredShards held) {
         changed(held.getNodeId());
         if (held.getShardBits() == 0) shards.remove(held.getNodeId(), held.getVolumeId());
         else shards.put(held.getNodeId(), held.getVolumeId(), held);
     }
 
-    /** Adds a missing volume; removes the entry if it has no time. */
+    /** Records a missing volume, or removes the entry if its timestamp is 0. */
     void put(MissingVolume volume) {
         if (volume.getSinceEpochSeconds() == 0) missing.remove(volume.getNodeId(), volume.getVolumeId());
         else missing.put(volume.getNodeId(), volume.getVolumeId(), volume);
     }
 
-    /** Removes a node with all its volumes. A node that is up stays, because it has come back in the meantime. */
+    /** Removes a node and all its volumes, unless it has come back up in the meantime. */
     void forget(String nodeId) {
         if (isUp(nodeId)) return;
         nodes.remove(nodeId);

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The state directory of a single master, with the files {@code log}, {@code snapshot} and {@code .lock}. The state is the
- * snapshot plus the later commands of the log. Used by one thread.
+ * A standalone master's state directory, containing {@code log}, {@code snapshot} and {@code .lock}. The state is the
+ * snapshot plus the subsequent commands in the log. Not thread-safe.
  */
 final class SingleMasterFiles implements Closeable {
     private static final String LOG = "log";
@@ -27,15 +27,15 @@ final class SingleMasterFiles implements Closeable {
         this.log = log;
     }
 
-    /** The open files and the state that was read from them. */
+    /** The open files and the state loaded from them. */
     record Loaded(SingleMasterFiles files, MasterState state, boolean tailWasCut) {}
 
-    /** True if the directory holds the state of a single master. */
+    /** Returns whether the directory holds a standalone master's state. */
     static boolean exist(Disk disk, Path directory) {
         return disk.exists(directory.resolve(LOG)) || disk.exists(directory.resolve(SNAPSHOT));
     }
 
-    /** Removes the state of a single master. After a crash in between, some of the files are left. */
+    /** Deletes a standalone master's state. Not atomic: a crash may leave some of the files. */
     static void delete(Disk disk, Path directory) throws IOException {
         disk.delete(directory.resolve(LOG));
         disk.delete(directory.resolve(SNAPSHOT));
@@ -45,7 +45,7 @@ final class SingleMasterFiles implements Closeable {
     /**
      * Reads the state, or creates an empty one.
      *
-     * @param lock the lock of the directory; closed with the files, but not if this method fails
+     * @param lock the directory lock; closed with the files, but not if this method fails
      */
     static Loaded open(Disk disk, Path directory, DiskLock lock) throws IOException {
         Path logPath = directory.resolve(LOG);
@@ -76,14 +76,14 @@ final class SingleMasterFiles implements Closeable {
             long index = batch.firstIndex();
             for (MasterCommand command : batch.commands()) {
                 // After a crash between writing a snapshot and the new log, the old log has commands that the snapshot
-                // includes.
+                // already includes.
                 if (index > state.appliedIndex()) state.apply(index, command);
                 index++;
             }
         }
     }
 
-    /** Syncs the directories above, too. They may have just been created, and must survive a crash like the files in them. */
+    /** Syncs the parent directories, which may have just been created and must be as durable as the files in them. */
     private static void syncParents(Disk disk, Path directory) throws IOException {
         Path portDirectory = directory.toAbsolutePath().getParent();
         if (portDirectory == null) return;
@@ -109,7 +109,7 @@ final class SingleMasterFiles implements Closeable {
         old.close();
     }
 
-    /** Closes the files but keeps the lock, which belongs to the caller from then on. */
+    /** Closes the files, but keeps the lock and transfers it to the caller. */
     DiskLock closeKeepingLock() throws IOException {
         log.close();
         return lock;

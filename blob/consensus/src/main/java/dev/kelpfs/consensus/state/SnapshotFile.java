@@ -6,7 +6,10 @@ import dev.kelpfs.wire.kelp.MasterSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A snapshot of the masters' state: a {@link ChecksummedFile} with the magic {@code KELPMSNP} around a {@code kelp_pb.MasterSnapshot}. */
+/**
+ * A snapshot of the masters' state: a {@code kelp_pb.MasterSnapshot} in a {@link ChecksummedFile} with the magic
+ * {@code KELPMSNP}.
+ */
 public final class SnapshotFile {
     private static final long MAGIC = 0x4B454C504D534E50L;
     private static final int BODY_OFFSET = 16;
@@ -18,7 +21,11 @@ public final class SnapshotFile {
         ChecksummedFile.write(disk, path, MAGIC, snapshot.toByteArray());
     }
 
-    /** @throws CorruptStateException if the file is damaged */
+    /**
+     * Reads a snapshot.
+     *
+     * @throws CorruptStateException if the file is corrupt
+     */
     public static MasterSnapshot read(Disk disk, Path path) throws IOException {
         try {
             return MasterSnapshot.parseFrom(ChecksummedFile.read(disk, path, MAGIC, "a Kelp master snapshot"));

@@ -4,15 +4,15 @@ import dev.kelpfs.core.Ticker;
 import java.time.Duration;
 
 /**
- * Delays optional preparations of a new master. While masters and volume servers start together, all processors are busy with
- * work that clients wait for.
+ * Delays a new master's optional warm-up work. When masters and volume servers start together, all CPUs are busy with
+ * work that clients are waiting for.
  */
 public final class StartupQuietPeriod {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(1500);
 
     private StartupQuietPeriod() {}
 
-    /** Waits until there has been a leader for a second or two, or the log is closed. */
+    /** Blocks until there has been a leader for a second or two, or the log is closed. */
     public static void await(StateLog log, Ticker ticker) throws InterruptedException {
         boolean before = false;
         while (true) {

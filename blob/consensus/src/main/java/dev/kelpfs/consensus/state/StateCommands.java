@@ -20,15 +20,15 @@ import java.util.List;
 /** Creates commands in the version that this release writes. */
 public final class StateCommands {
     /**
-     * Most nodes, replicas and volumes with shards in one command. Even with the longest names, such a command is below the
-     * limit of the log.
+     * Maximum number of nodes, replicas and EC volumes per command. Even with the longest names, such a command stays
+     * below the log's size limit.
      */
     private static final int ITEMS_IN_ONE = 3000;
 
-    /** The first command version in which a change of the registry may remove nodes. */
+    /** The first command version in which a registry change may remove nodes. */
     private static final int FORGETS_NODES = 2;
 
-    /** The first command version that knows instructions for repairs. */
+    /** The first command version that supports repair instructions. */
     private static final int INSTRUCTS_REPAIRS = 3;
 
     private StateCommands() {}
@@ -37,12 +37,12 @@ public final class StateCommands {
         return command().setFoundCluster(FoundCluster.newBuilder().setClusterId(clusterId)).build();
     }
 
-    /** Reserves keys above all reserved ones, and above {@code floor}. */
+    /** Returns a command that reserves keys above both {@code floor} and all previously reserved keys. */
     public static MasterCommand reserveKeys(long count, long floor) {
         return command().setReserveKeys(ReserveKeys.newBuilder().setCount(count).setFloor(floor)).build();
     }
 
-    /** Reserves volume ids above all reserved ones, and above {@code floor}. */
+    /** Returns a command that reserves volume ids above both {@code floor} and all previously reserved ids. */
     public static MasterCommand reserveVolumeIds(int count, long floor) {
         return command().setReserveVolumeIds(ReserveVolumeIds.newBuilder().setCount(count).setFloor((int) floor)).build();
     }
@@ -52,14 +52,14 @@ public final class StateCommands {
         return command().setVersion(version).setChangeRegistry(change).build();
     }
 
-    /** Removes a node that an administrator declared gone for good. */
+    /** Returns a command that removes a node that an administrator has declared permanently lost. */
     public static MasterCommand forget(String nodeId) {
         return command().setVersion(FORGETS_NODES).setChangeRegistry(ChangeRegistry.newBuilder().addForgottenNodes(nodeId)).build();
     }
 
     /**
-     * Splits a change of the registry into commands that are small enough for the log. Their order is the one in which the
-     * parts of a single command are applied.
+     * Splits a registry change into commands that fit in the log, in the same order in which the parts of a single
+     * command are applied.
      */
     public static List<MasterCommand> changesOfRegistry(ChangeRegistry change) {
         int items = change.getNodesCount() + change.getReplicasCount() + change.getRemovedReplicasCount() + change.getShardsCount()
@@ -98,12 +98,16 @@ public final class StateCommands {
         return parts;
     }
 
-    /** Records that an administrator removed this master, so that it cannot rejoin by itself. */
+    /**
+     * Returns a command recording that an administrator removed this master, so that it cannot rejoin automatically.
+     */
     public static MasterCommand masterRemoved(ServerAddress master) {
         return changeMasters(ChangeMasters.newBuilder().addTakenOut(master.http()).build());
     }
 
-    /** Records that an administrator adds this master, whether or not it was removed before. */
+    /**
+     * Returns a command recording that an administrator is adding this master, whether or not it was removed before.
+     */
     public static MasterCommand masterAdded(ServerAddress master) {
         return changeMasters(ChangeMasters.newBuilder().addLetIn(master.http()).build());
     }
@@ -112,7 +116,7 @@ public final class StateCommands {
         return command().setChangeMasters(change).build();
     }
 
-    /** Replaces what administrators told the masters about their own repairs. */
+    /** Returns a command that replaces the administrators' instructions for automatic repair. */
     public static MasterCommand instructRepairs(RepairInstructions instructions) {
         return command().setVersion(INSTRUCTS_REPAIRS).setInstructRepairs(instructions).build();
     }

@@ -9,19 +9,19 @@ import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** The lock of a master's state directory: the file {@code .lock}, held as long as the process runs. */
+/** The lock on a master's state directory: the {@code .lock} file, held for the life of the process. */
 public final class StateLock {
-    /** How long to wait for the lock, because a stopping master still holds it for a moment. */
+    /** How long to wait for the lock, which a master that is shutting down may still hold briefly. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final long PAUSE_MILLIS = 50;
 
     private StateLock() {}
 
     /**
-     * Takes the lock. Waits up to 15 seconds if another process holds it.
+     * Acquires the lock, waiting up to 15 seconds if another process holds it.
      *
-     * @param directory must exist
-     * @param owner the name of this process, for the error message of another process that finds the directory locked
+     * @param directory an existing directory
+     * @param owner describes this process, for the error shown by another process that finds the directory locked
      */
     public static DiskLock take(Disk disk, Path directory, Ticker ticker, String owner) throws IOException {
         Path path = directory.resolve(".lock");

@@ -9,46 +9,54 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Reads and changes the masters' state. All changes go through this log. Safe for all threads.
+ * Reads and modifies the masters' state. All changes go through this log. Thread-safe.
  *
- * <p>Guarantees of every implementation: commands are applied in one order, which is the same on all masters and after every
- * restart. A command is durable before it is applied. A result that a future completed with is never undone.
+ * <p>Every implementation guarantees that commands are applied in a single order, identical on all masters and across
+ * restarts; that a command is durable before it is applied; and that a result delivered to a future is never rolled
+ * back.
  */
 public interface StateLog extends AutoCloseable {
-    /** The largest size of a command. The largest change of the registry, with some ten thousand volumes, is far below it. */
+    /** Maximum command size. The largest registry change, with some ten thousand volumes, is far smaller. */
     int MAX_COMMAND_BYTES = 4 << 20;
 
     /**
      * Commits and applies a command.
      *
-     * @return completes with the result; exceptionally with {@link NotCommittedException} if the command was not committed or
-     * this is unknown: the log is closed, has too much to do, or the command is too large. Dependent actions run on a thread of
-     * the log and must not wait.
+     * @return a future for the result. It fails with {@link NotCommittedException} if the command was not committed or
+     *     the outcome is unknown: the log is closed or overloaded, or the command is too large. Dependent actions run
+     *     on a log thread and must not block.
      */
     CompletableFuture<ApplyResult> propose(MasterCommand command);
 
-    /** The refusal of a command that is larger than {@link #MAX_COMMAND_BYTES}; empty for all others. */
+    /** Returns the rejection for a command larger than {@link #MAX_COMMAND_BYTES}, or empty if it fits. */
     static Optional<NotCommittedException> tooLarge(MasterCommand command) {
         int bytes = command.getSerializedSize();
         if (bytes <= MAX_COMMAND_BYTES) return Optional.empty();
         return Optional.of(new NotCommittedException("command exceeds the limit of " + MAX_COMMAND_BYTES + " bytes, got " + bytes));
     }
 
-    /** Reads the applied state under its guard. {@code reader} must be quick and must not return mutable parts of the state. */
+    /**
+     * Reads the applied state under its lock. {@code reader} must be fast and must not leak mutable parts of the state.
+     */
     <T> T read(Function<MasterState, T> reader);
 
     Leadership leadership();
 
-    /** True while this master leads and no other master can lead. Responses from the state are up to date then. Never waits. */
+    /**
+     * Returns whether this master is the leader and no other master can be, so that reads from the state are up to
+     * date. Never blocks.
+     */
     boolean holdsLease();
 
     /**
-     * Calls {@code listener} with the current leadership, and again after every change, in order, by one thread at a time. The
-     * last call reports that this log has failed or was closed.
+     * Calls {@code listener} with the current leadership and after every change. Calls are ordered and serialized; the
+     * last one reports that this log has failed or was closed.
      */
     void onLeadership(Consumer<Leadership> listener);
 
-    /** The replication progress of all masters, this one included; empty for a log without replicas. */
+    /**
+     * Returns the replication progress of all masters, including this one, or an empty list for an unreplicated log.
+     */
     default List<MemberProgress> progress() {
         return List.of();
     }

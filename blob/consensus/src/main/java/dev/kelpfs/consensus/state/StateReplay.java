@@ -7,13 +7,13 @@ import dev.kelpfs.wire.kelp.MasterSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Converts a state to commands, for copying it into an empty log. Pure functions. */
+/** Converts a state to commands, for copying it into an empty log. Stateless. */
 public final class StateReplay {
     private StateReplay() {}
 
     /**
-     * Commands that turn an empty state into this one, except for the index of the last command. The last command sets the
-     * cluster id, so a log with a cluster id has the complete state.
+     * Returns commands that rebuild the given state from an empty one, except for the applied index. The cluster id is
+     * set last, so a log that has one holds the complete state.
      */
     public static List<MasterCommand> commands(MasterSnapshot state) {
         List<MasterCommand> commands = new ArrayList<>();
@@ -37,7 +37,7 @@ public final class StateReplay {
         return commands;
     }
 
-    /** True if both have the same content, whatever commands led to it. */
+    /** Returns whether two snapshots have the same content, regardless of the commands that produced them. */
     public static boolean isSame(MasterSnapshot one, MasterSnapshot other) {
         return one.toBuilder().clearAppliedIndex().build().equals(other.toBuilder().clearAppliedIndex().build());
     }

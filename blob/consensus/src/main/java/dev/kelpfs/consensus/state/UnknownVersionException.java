@@ -2,7 +2,7 @@ package dev.kelpfs.consensus.state;
 
 import java.io.IOException;
 
-/** State was written by a newer release in a version that this release cannot read. Nothing was changed. */
+/** Thrown when state was written by a newer release in an unsupported version. Nothing was modified. */
 public final class UnknownVersionException extends IOException {
     private static final long serialVersionUID = 1L;
 

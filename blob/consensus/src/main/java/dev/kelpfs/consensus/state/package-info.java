@@ -1,11 +1,11 @@
 /**
- * The durable state of the masters: the id of the cluster, the reserved keys and volume ids, and the registry of volumes on
- * nodes. Start at {@link dev.kelpfs.consensus.state.MasterState} for the rules, and at {@link dev.kelpfs.consensus.state.StateLog}
- * for how to change it.
+ * The masters' durable state: the cluster id, reserved keys and volume ids, and the registry of volumes on nodes. See
+ * {@link dev.kelpfs.consensus.state.MasterState} for the rules and {@link dev.kelpfs.consensus.state.StateLog} for how
+ * to modify it.
  *
- * <p>The state changes by versioned commands only, and applying is deterministic: equal commands in equal order give equal
- * states, byte for byte in a snapshot. {@link dev.kelpfs.consensus.state.LocalLog} keeps the commands of a single master in files;
- * a replicated log can take its place without its users noticing.
+ * <p>The state changes only through versioned commands, which are applied deterministically: the same commands in the
+ * same order produce byte-identical snapshots. {@link dev.kelpfs.consensus.state.LocalLog} stores a standalone master's
+ * commands in files; a replicated log can replace it transparently.
  */
 @NullMarked
 package dev.kelpfs.consensus.state;

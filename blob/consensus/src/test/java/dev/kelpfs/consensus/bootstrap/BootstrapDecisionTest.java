@@ -35,7 +35,7 @@ class BootstrapDecisionTest {
         return new MasterStatus(member(self), ALL, Optional.of(known), "", 7, false, Optional.empty());
     }
 
-    /** The next step of the first master when the others respond. */
+    /** Returns the next step for {@code self}, given the statuses reported by the others. */
     private static Step next(MasterStatus self, MasterStatus... others) {
         Map<ServerAddress, MasterStatus> answers = new HashMap<>();
         for (MasterStatus other : others) answers.put(other.self().address(), other);
@@ -51,7 +51,7 @@ class BootstrapDecisionTest {
     void noClusterIsFoundedIfOneExists() {
         List<ServerAddress> others = List.of(B, C);
         assertThat(next(empty(A, ALL), belonging(B, others, Optional.of(C), 3), empty(C, ALL))).isEqualTo(new Step.AskLeader(GROUP, C));
-        // A master that lost its directory while there is no leader waits for the members that still have the state.
+        // If a master loses its directory while there is no leader, it waits for the members that still have the state.
         assertThat(reason(next(empty(A, ALL), belonging(B, others, Optional.empty(), 3)))).contains("has no known leader")
                 .contains("majority of [" + B.http() + ", " + C.http() + "]");
     }

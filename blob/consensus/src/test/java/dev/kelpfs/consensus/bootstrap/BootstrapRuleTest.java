@@ -47,7 +47,7 @@ class BootstrapRuleTest {
                 Optional.of(new Endorsement(member(A), GROUP)));
     }
 
-    /** The next step of the first master when the others respond. */
+    /** Returns the next step for {@code self}, given the statuses reported by the others. */
     private static Step next(MasterStatus self, MasterStatus... others) {
         Map<ServerAddress, MasterStatus> answers = new HashMap<>();
         for (MasterStatus other : others) answers.put(other.self().address(), other);

@@ -26,7 +26,7 @@ class BootstrapVoteTest {
     private static final ServerAddress A = ServerAddress.parse("10.0.0.1:9333");
     private static final ServerAddress B = ServerAddress.parse("10.0.0.2:9333");
     private static final ServerAddress C = ServerAddress.parse("10.0.0.3:9333");
-    /** More disk operations than replacing a small file needs. */
+    /** Upper bound on the disk operations needed to replace a small file. */
     private static final int MAX_CALLS = 20;
 
     private final RandomGenerator random = Seed.announced("CandidacyTest").random();
@@ -43,7 +43,7 @@ class BootstrapVoteTest {
         return new BootstrapVote(disk, DIRECTORY, identity, standing(B, identity.incarnation()), random);
     }
 
-    /** A disk on which the identity of B is stored. The operation with this number fails. */
+    /** Returns a disk that holds B's identity and fails the operation with the given number. */
     private FaultyDisk failing(int number, boolean endorsed) throws IOException {
         MemoryDisk disk = new MemoryDisk();
         BootstrapVote before = open(disk);
@@ -118,7 +118,7 @@ class BootstrapVoteTest {
         assertThat(founded.cluster().orElseThrow().members()).contains(proposing.self());
         assertThat(Endorsement.read(disk, DIRECTORY)).isEmpty();
 
-        // A crash came before the endorsement was removed.
+        // Simulate a crash before the endorsement was removed.
         own.write(disk, DIRECTORY);
         BootstrapVote again = open(disk);
         assertThat(again.status().endorsement()).isEmpty();

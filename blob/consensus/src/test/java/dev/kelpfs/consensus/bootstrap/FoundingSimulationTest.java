@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
-/** Masters never found two clusters in spite of faults, and found one when the faults are over. */
+/** Verifies that masters never create two clusters under faults, and always create one once the faults stop. */
 class FoundingSimulationTest {
     private static final int STEPS = 600;
     private static final int ROUNDS = 2000;
@@ -30,7 +30,10 @@ class FoundingSimulationTest {
         });
     }
 
-    /** With that option, an administrator states that no directory with a cluster was lost, so this test does not use it. */
+    /**
+     * The bootstrap option is the operator's promise that no directory with cluster state was lost, so this test does
+     * not use it.
+     */
     @Test
     void withLostDirectories() {
         LongAdder founded = new LongAdder();

@@ -25,16 +25,16 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Masters that found a cluster over a network that loses, delays and reorders messages, on disks that fail, and with crashes in
- * the middle of a disk operation. Only the network and the time between rounds are simulated; the decisions and the stored
- * state are real.
+ * Simulates masters that bootstrap a cluster over a network that drops, delays and reorders messages, with failing
+ * disks and crashes in the middle of disk operations. Only the network and the time between rounds are simulated; the
+ * decision logic and the persisted state are real.
  */
 final class FoundingWorld {
     private static final Path DIRECTORY = Path.of("/mdir/m9333/kelp");
     private static final int MAX_CALLS = 40;
     private static final int MAX_ROUNDS = 200;
 
-    /** An event that happens now or later. It has no effect if its master has crashed in the meantime. */
+    /** An event that runs now or later. It has no effect if its master has crashed in the meantime. */
     private interface Event {
         void apply() throws IOException;
     }
@@ -47,7 +47,7 @@ final class FoundingWorld {
         /** Null while the process is dead. */
         private @Nullable BootstrapVote process;
         private boolean searches;
-        /** Continues to count after a restart. */
+        /** Round counter; keeps increasing across restarts. */
         private int round;
         private @Nullable MasterStatus asked;
         private final Map<ServerAddress, MasterStatus> answers = new HashMap<>();
@@ -79,7 +79,7 @@ final class FoundingWorld {
             atRest = random.nextBoolean() ? disk.afterProcessDeath() : disk.afterPowerLoss(PowerLossChoices.random(random));
         }
 
-        /** The status that the master reports; it includes the cluster once there is one. */
+        /** Returns the status that the master reports, including its cluster once there is one. */
         private MasterStatus standing(BootstrapVote vote, MasterStatus defaultValue) {
             return vote.identity().cluster().map(cluster -> {
                 List<MasterMember> founders = foundings.getOrDefault(cluster.group(), List.of());
@@ -131,7 +131,7 @@ final class FoundingWorld {
             try {
                 vote.decide(then, answers);
             } catch (IOException failed) {
-                // It stops asking others, but still responds to them.
+                // The master stops polling the others, but still responds to them.
                 searches = false;
             }
             if (disk.hasCrashed()) die();
@@ -159,8 +159,10 @@ final class FoundingWorld {
     private boolean repaired;
 
     /**
-     * @param mayBeTold true to start some masters with the option that a majority is enough
-     * @param directoriesAreLost true to delete some directories with their content
+     * Creates a simulation.
+     *
+     * @param mayUseBootstrap true to start some masters with the option that makes a majority sufficient
+     * @param directoriesAreLost true to wipe some masters' directories
      */
     FoundingWorld(int size, RandomGenerator random, boolean mayBeTold, boolean directoriesAreLost) {
         this.random = random;
@@ -170,9 +172,9 @@ final class FoundingWorld {
     }
 
     /**
-     * Runs the simulation, then repairs all faults and checks the result.
+     * Runs the simulation, then clears all faults and checks the result.
      *
-     * @return true if the cluster was founded before the repair
+     * @return true if the cluster was created before the faults were cleared
      */
     boolean run(int steps) throws IOException {
         for (int i = 0; i < steps; i++) {
@@ -205,7 +207,7 @@ final class FoundingWorld {
         }
     }
 
-    /** Separates other pairs of masters for a while. */
+    /** Replaces the network partitions with a new random set. */
     private void changePartitions() {
         partitions.clear();
         if (random.nextBoolean()) return;
@@ -216,7 +218,7 @@ final class FoundingWorld {
         }
     }
 
-    /** Chooses a fault of the disk: none, a crash in the middle of an operation, or an operation that fails. */
+    /** Picks a disk fault: none, a crash in the middle of an operation, or a failed operation. */
     private FaultPlan randomFault() {
         int number = random.nextInt(1, MAX_CALLS);
         int doneBytes = random.nextInt(60);
@@ -227,7 +229,7 @@ final class FoundingWorld {
         };
     }
 
-    /** Starts all masters without faults. All must join the one cluster then, without an administrator. */
+    /** Restarts all masters without faults. They must all join the same cluster without operator action. */
     private void recover() throws IOException {
         repaired = true;
         pending.clear();

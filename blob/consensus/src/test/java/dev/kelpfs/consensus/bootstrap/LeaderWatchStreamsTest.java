@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class LeaderWatchStreamsTest {
-    /** A volume server that hears nothing for half a minute may follow another cluster. */
+    /** A volume server that receives nothing for 30 seconds may switch to another cluster. */
     @Test
     void noServerWaitsForLongHoweverManyThereAre() {
         assertThat(LeaderWatchStreams.pause(3)).isEqualTo(Duration.ofSeconds(1));

@@ -38,7 +38,7 @@ class ElectionDelayTest {
         assertThat(delay.at(after(5_000))).isEqualTo(ElectionDelay.MAX);
     }
 
-    /** The clock of this test passes the largest number, as the real one may. */
+    /** The test clock wraps past {@code Long.MAX_VALUE}, as the real one may. */
     @Test
     void itEndsWhenAllIsCalm() {
         ElectionDelay delay = ElectionDelay.NONE.afterPause(Duration.ofMillis(400), after(0));

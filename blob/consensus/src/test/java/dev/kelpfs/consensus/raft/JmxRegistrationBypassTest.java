@@ -12,7 +12,7 @@ import org.apache.ratis.util.JmxRegister;
 import org.junit.jupiter.api.Test;
 
 class JmxRegistrationBypassTest {
-    /** A bean like the one that the Raft library registers. */
+    /** An MXBean like the one that the Raft library registers. */
     public interface OwnMXBean {
         int getTerm();
     }
@@ -26,7 +26,7 @@ class JmxRegistrationBypassTest {
         assertThat(said).endsWith("registered as null, then all\n");
     }
 
-    /** Runs in a process of its own, because there is one set of beans in each process. */
+    /** Runs in a separate process, because the platform beans are process-wide. */
     static final class Asking {
         private Asking() {}
 
@@ -34,7 +34,7 @@ class JmxRegistrationBypassTest {
             OwnMXBean bean = () -> 1;
             String[] registered = {""};
             JmxRegistrationBypass.runWithBypass(() -> registered[0] = new JmxRegister().register(bean, List.of(() -> "Ratis:name=test")));
-            // Behaves like the JVM's own threads, whose class loader does not find Kelp's classes.
+            // Mimic the JVM's own threads, whose class loader cannot see Kelp's classes.
             Thread.currentThread().setContextClassLoader(null);
             MBeanServer all = ManagementFactory.getPlatformMBeanServer();
             boolean whole = all.isRegistered(new ObjectName("java.lang:type=Memory"))

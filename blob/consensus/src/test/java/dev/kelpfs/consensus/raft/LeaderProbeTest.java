@@ -30,7 +30,7 @@ class LeaderProbeTest {
         return RpcServer.start(runtime, RpcServerOptions.on(List.of(address)), List.of(), () -> "id");
     }
 
-    /** Other calls to the same server open a new channel after a failed one. */
+    /** Other calls to the same server replace the channel after a failure. */
     @Test
     void aLeaderThatWasAwayForAMomentIsStillWatched() throws Exception {
         BlockingQueue<Followed> gone = new LinkedBlockingQueue<>();
@@ -41,7 +41,7 @@ class LeaderProbeTest {
             ServerAddress address = new ServerAddress("127.0.0.1", 1, server.port());
             probe.follow(new Followed(new MasterMember(address, "first").id(), 1));
             int noticed = 0;
-            // A connection that breaks at once may not have been seen.
+            // A connection that breaks immediately may go unnoticed.
             for (int round = 0; round < MOST_ROUNDS && noticed < WANTED; round++) {
                 Await.until("the leader is connected", Await.LONGEST,
                         () -> channels.to(address).getState(true) == ConnectivityState.READY);

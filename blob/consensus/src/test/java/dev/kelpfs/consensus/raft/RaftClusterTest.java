@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestDirectories.class)
 class RaftClusterTest {
     private static final Duration LIMIT = Await.LONGEST;
-    /** A long election timeout, so that a short stall of this machine does not cause an election. */
+    /** A long election timeout, so that a brief stall on this machine does not trigger an election. */
     private static final RaftSettings.ElectionTimeout PATIENT = RaftSettings.ElectionTimeout.from(Duration.ofSeconds(5));
     private static final UUID GROUP = new UUID(7, 7);
 
@@ -58,8 +58,9 @@ class RaftClusterTest {
     }
 
     /**
-     * The survivors stand one after the other. Where the first election takes longer than that, as on a busy machine with cold code, both
-     * stand and may split the votes, which only the timeout ends; so there are several tries.
+     * The survivors start their elections at staggered times. If the first election takes longer than the stagger, as
+     * on a busy machine with cold code, both become candidates and may split the vote, which only the timeout resolves.
+     * Hence the retries.
      */
     @Test
     void aKilledLeaderIsReplacedBeforeTheElectionTimeout(TestDirectory directory) throws Exception {
@@ -74,7 +75,7 @@ class RaftClusterTest {
         List<RaftNode> nodes = new ArrayList<>();
         for (int i = 0; i < 3; i++) nodes.add(new RaftNode(directory.resolve(Integer.toString(i)), "a"));
         List<MasterMember> members = nodes.stream().map(node -> node.member).toList();
-        // The timeout is longer than this test, so that silence alone cannot cause an election.
+        // The timeout is longer than the test, so missed heartbeats alone cannot trigger an election.
         RaftSettings.ElectionTimeout patient = RaftSettings.ElectionTimeout.from(Duration.ofMinutes(10));
         RaftNode first = nodes.removeFirst();
         try {
@@ -99,7 +100,7 @@ class RaftClusterTest {
         }
     }
 
-    /** The library's own interval would be five minutes here. */
+    /** The library's default interval would be five minutes here. */
     @Test
     void anIdleLeaderSendsHeartbeatsAtTheirInterval(TestDirectory directory) throws Exception {
         RaftSettings.ElectionTimeout election =
@@ -141,8 +142,8 @@ class RaftClusterTest {
     }
 
     /**
-     * The library appends an entry with the commit index a moment after each commit. The next leader's log must not be too
-     * short because of it.
+     * Shortly after each commit, the library appends an entry with the commit index. That entry must not leave the next
+     * leader's log too short.
      */
     @Test
     void leadershipIsTransferredToTheRequestedMaster(TestDirectory directory) throws Exception {
@@ -160,14 +161,17 @@ class RaftClusterTest {
                     lost++;
                 }
             }
-            // On a busy machine, a write may take longer than the clients wait.
+            // On a busy machine, a write may outlast the client timeout.
             assertThat(lost).isLessThan(4);
         } finally {
             closeAll(nodes);
         }
     }
 
-    /** A follower that is a few entries behind receives them; one that is further behind receives the snapshot and the later entries. */
+    /**
+     * A slightly lagging follower receives the missing entries; one that lags further receives a snapshot and the
+     * entries after it.
+     */
     @Test
     void aFollowerCatchesUpFromLogOrSnapshot(TestDirectory directory) throws Exception {
         List<RaftNode> nodes = cluster(directory, 3);
@@ -246,9 +250,10 @@ class RaftClusterTest {
     }
 
     /**
-     * On a busy machine the library may give up, after which the change may still come; masters retry, too.
+     * Changes the membership, with retries. On a busy machine the library may time out and still apply the change
+     * later; real masters retry too.
      *
-     * @param witness one of the next members; it knows a change that has been made
+     * @param witness a member of the new configuration, used to detect a change that was already applied
      */
     private static void change(RaftNode leader, List<RaftNode> next, RaftNode witness) throws InterruptedException {
         List<MasterMember> wanted = next.stream().map(node -> node.member).toList();

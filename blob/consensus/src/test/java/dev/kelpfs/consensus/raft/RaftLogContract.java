@@ -23,13 +23,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The contract of {@link StateLog} for logs that several masters replicate. */
+/** Contract tests for {@link StateLog} implementations that are replicated across masters. */
 @ExtendWith(TestDirectories.class)
 abstract class RaftLogContract extends StateLogContract {
     private static final UUID GROUP = new UUID(7, 7);
-    /** Term and index; a snapshot that is being written and checksums have more after them. */
+    /** Matches term and index only; in-progress snapshots and checksum files have an additional suffix. */
     private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.\\d+_\\d+");
-    /** A long election timeout, so that a slow machine does not cause an election, which the contract does not cover. */
+    /**
+     * A long election timeout, so that a slow machine does not trigger an election, which the contract does not cover.
+     */
     private static final RaftSettings.ElectionTimeout PATIENT = RaftSettings.ElectionTimeout.from(Duration.ofSeconds(5));
 
     private final int size;
@@ -56,7 +58,7 @@ abstract class RaftLogContract extends StateLogContract {
         void close(RaftNode node) throws IOException;
     }
 
-    /** Closes all nodes at the same time, because each takes a second. */
+    /** Closes all nodes in parallel, because each takes a second. */
     private void atOnce(Closing closing) throws IOException {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<?>> all = new ArrayList<>();
@@ -78,7 +80,7 @@ abstract class RaftLogContract extends StateLogContract {
     @Override
     protected StateLog open() throws Exception {
         List<MasterMember> members = nodes.stream().map(node -> node.member).toList();
-        // Opens the first node last, so that the others respond when it asks for their votes.
+        // Open the first node last, so that the others are up when it requests their votes.
         for (RaftNode node : nodes.reversed()) {
             node.forgetClosed();
             if (node.log != null) continue;
@@ -112,7 +114,7 @@ abstract class RaftLogContract extends StateLogContract {
         return directory.resolve(Integer.toString(nodes.indexOf(leader)));
     }
 
-    /** The library continues to write to its open file, and fails when it has to start the next one. */
+    /** The library keeps writing to its open file, and fails when it has to roll to the next one. */
     @Override
     protected void breakDisk() throws IOException {
         Files.move(directoryOfLeader(), directory.resolve("away"));

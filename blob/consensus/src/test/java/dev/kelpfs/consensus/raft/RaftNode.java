@@ -21,7 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
-/** The Raft server of one master with a real port and directory, without the rest of the master. */
+/** A master's Raft server with a real port and directory, without the rest of the master. */
 final class RaftNode implements AutoCloseable {
     private final ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
     private final RpcRuntime runtime = RpcRuntime.start(1, handlers);
@@ -43,7 +43,7 @@ final class RaftNode implements AutoCloseable {
         return open(new RaftSettings(directory, member, group, founders, election));
     }
 
-    /** Opens a log that starts an election at once, whatever the timeout. */
+    /** Opens a log that starts an election immediately, regardless of the timeout. */
     RaftLog openEager(UUID group, List<MasterMember> founders, RaftSettings.ElectionTimeout election) throws IOException {
         return open(new RaftSettings(directory, member, group, founders, election, true));
     }
@@ -54,7 +54,7 @@ final class RaftNode implements AutoCloseable {
         return opened;
     }
 
-    /** Sends it a message as another master does. */
+    /** Sends this node a message as another master would. */
     RaftMessage receive(RaftMessage message) {
         return RaftTransportGrpc.newBlockingStub(channels.to(member.address())).exchange(message);
     }
@@ -68,12 +68,12 @@ final class RaftNode implements AutoCloseable {
         log = null;
     }
 
-    /** Allows opening the log again after it failed or was closed elsewhere. */
+    /** Allows the log to be reopened after it failed or was closed elsewhere. */
     void forgetClosed() {
         if (log != null && log.leadership() instanceof Leadership.Failed) log = null;
     }
 
-    /** Stops like a crashed process: the port closes first, and the log afterwards. */
+    /** Simulates a crash: closes the port first, then the log. */
     void vanish() throws IOException {
         server.close();
         if (log != null) log.abandon();

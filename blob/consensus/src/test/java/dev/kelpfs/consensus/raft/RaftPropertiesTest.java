@@ -11,7 +11,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.junit.jupiter.api.Test;
 
 class RaftPropertiesTest {
-    /** The library watches for pauses of the process, and by default closes its server after one of a minute. */
+    /** The library monitors process pauses, and by default closes its server after a one-minute pause. */
     @Test
     void aMasterWhoseMachineWasSuspendedForADayTakesPartAgain() {
         MasterMember self = new MasterMember(new ServerAddress("a", 9333, 19333), "1");

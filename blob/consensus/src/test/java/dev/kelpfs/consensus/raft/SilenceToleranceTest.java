@@ -20,7 +20,7 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.server.protocol.RaftServerProtocol;
 import org.junit.jupiter.api.Test;
 
-/** A follower elects another leader when nothing arrives any more. */
+/** Tests how long a follower tolerates a silent leader before it starts an election. */
 class SilenceToleranceTest {
     private static final Duration HEARTBEAT = Duration.ofMillis(100);
     private static final int TURNS = 50;
@@ -30,7 +30,7 @@ class SilenceToleranceTest {
     private final SilenceTolerance tolerance = new SilenceTolerance(time, HEARTBEAT);
     private final RaftServerProtocol watched = tolerance.watching(follower);
 
-    /** Time that passes only while somebody sleeps. */
+    /** A fake ticker that advances only on sleep. */
     private static final class Time implements Ticker {
         private long nanos = 1;
 
@@ -45,7 +45,7 @@ class SilenceToleranceTest {
         }
     }
 
-    /** Keeps what arrives. */
+    /** Records the requests it receives. */
     private static final class Follower implements RaftServerProtocol {
         private final List<AppendEntriesRequestProto> arrived = new ArrayList<>();
         private AppendResult result = AppendResult.SUCCESS;
@@ -77,7 +77,7 @@ class SilenceToleranceTest {
                 AppendEntriesRequestProto.newBuilder().setLeaderTerm(1).addEntries(LogEntryProto.newBuilder().setIndex(7)).build());
     }
 
-    /** What arrives while the leader is silent for five seconds. */
+    /** Returns the requests delivered while the leader is silent for five seconds. */
     private List<AppendEntriesRequestProto> arrivesInSilence() throws InterruptedException {
         follower.arrived.clear();
         for (int turn = 0; turn < TURNS; turn++) tolerance.turn();

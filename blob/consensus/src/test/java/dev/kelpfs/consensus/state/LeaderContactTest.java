@@ -12,7 +12,7 @@ class LeaderContactTest {
     @ParameterizedTest
     @CsvSource({
         "100, 0, OK", "100, 499, OK", "100, 500, LATE", "100, 2000, LATE", "100, 2001, SILENT",
-        // With a long election timeout the heartbeat is long, too, so healthy masters respond rarely.
+        // A long election timeout implies a long heartbeat interval, so even healthy masters respond infrequently.
         "3000, 14999, OK", "3000, 15000, LATE", "3000, 30001, SILENT",
     })
     void silenceIsMeasuredInHeartbeats(long heartbeatMillis, long silentMillis, LeaderContact expected) {

@@ -145,7 +145,7 @@ class LocalLogTest extends StateLogContract {
         }
     }
 
-    /** Reserves ids until the disk fails. Every range must be above all earlier ones. */
+    /** Reserves ids until the disk fails. Each range must be above all earlier ones. */
     private static long live(Disk disk, long highestKnown, RandomGenerator random) throws Exception {
         long highest = highestKnown;
         try (LocalLog log = LocalLog.open(disk, DIRECTORY, Ticker.system(), "test", SMALL_LOG_BYTES)) {

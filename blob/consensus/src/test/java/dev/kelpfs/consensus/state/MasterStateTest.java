@@ -67,7 +67,7 @@ class MasterStateTest {
             change.addReplicas(replica);
             change.addShards(RegisteredShards.newBuilder()
                     .setNodeId(node).setVolumeId(id).setCollection("c".repeat(250)).setShardBits(id % 4));
-            // Replicas that the same change removes and adds stay.
+            // A replica that is both removed and added by the same change is kept.
             if (id % 3 == 0) change.addRemovedReplicas(ReplicaName.newBuilder().setNodeId(node).setVolumeId(id));
         }
         for (int id = 30_000; id < 31_000; id++) {

@@ -13,7 +13,7 @@ import dev.kelpfs.wire.kelp.RepairInstructions;
 import dev.kelpfs.wire.kelp.ReplicaName;
 import java.util.random.RandomGenerator;
 
-/** Random commands like those of masters, including some that must be refused. */
+/** Generates random master commands, including some that must be rejected. */
 final class RandomCommands {
     private RandomCommands() {}
 

@@ -37,7 +37,7 @@ class ReferenceStateTest {
         assertThat(ReferenceState.read(disk, DIRECTORY)).contains(new ReferenceState("an-id", 42));
     }
 
-    /** The ids of 30 volumes are only in the log; a crash may cut its end off. */
+    /** The ids of 30 volumes exist only in the log, whose tail may be truncated by a crash. */
     @Test
     void theLogHasTheIdsOfTheNewestVolumes() throws IOException {
         byte[] snapshot = fixture("snapshot/0_4.ss");

@@ -19,30 +19,33 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The contract of every {@link StateLog}. Subclasses open the log and break its disk. */
+/** Contract tests for every {@link StateLog}. Subclasses open the log and inject disk failures. */
 public abstract class StateLogContract {
     protected static final Duration LIMIT = Await.LONGEST;
     private static final int MANY = 3000;
-    /** More commands than any log queues. */
+    /** More commands than any log will queue. */
     private static final int FLOOD = 20_000;
-    /** The snapshots that are kept, and one that is being written. */
+    /** The retained snapshots plus one in progress. */
     private static final int MAX_SNAPSHOTS = 3;
     private static final int LARGE_BYTES = 1 << 20;
     private static final int MAX_LARGE = 100;
 
-    /** Opens the closed log and returns it at the leader. */
+    /** Opens the closed log and returns the leader's instance. */
     protected abstract StateLog open() throws Exception;
 
     /** Closes the open log. */
     protected abstract void closeAll() throws Exception;
 
-    /** After this many commands there is always a snapshot. */
+    /** Returns the number of commands after which a snapshot is guaranteed to exist. */
     protected abstract int commandsBetweenSnapshots();
 
-    /** The number of snapshots on the disk of the log that was opened last. */
+    /** Returns the number of snapshots on disk for the most recently opened log. */
     protected abstract int snapshots() throws Exception;
 
-    /** Makes the log that was opened last fail to write, at the latest after some {@value #LARGE_BYTES} bytes. */
+    /**
+     * Makes writes to the most recently opened log fail, at the latest after a few commands of {@value #LARGE_BYTES}
+     * bytes.
+     */
     protected abstract void breakDisk() throws Exception;
 
     protected abstract void mendDisk() throws Exception;
@@ -200,14 +203,14 @@ public abstract class StateLogContract {
         assertThat(open().read(MasterState::highestKey)).isEqualTo(7);
     }
 
-    /** Reserves one key this many times. */
+    /** Reserves a single key {@code count} times. */
     private static void keys(StateLog log, int count) throws Exception {
         List<CompletableFuture<ApplyResult>> results = new ArrayList<>();
         for (int i = 0; i < count; i++) results.add(log.propose(StateCommands.reserveKeys(1, 0)));
         for (CompletableFuture<ApplyResult> result : results) get(result);
     }
 
-    /** A command of this size that changes nothing in a cluster that is already founded. */
+    /** Returns a command of the given size that is a no-op in an existing cluster. */
     private static MasterCommand ofBytes(int bytes) {
         int around = StateCommands.foundCluster("x".repeat(bytes)).getSerializedSize() - bytes;
         MasterCommand command = StateCommands.foundCluster("x".repeat(bytes - around));

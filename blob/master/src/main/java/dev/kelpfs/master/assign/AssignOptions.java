@@ -9,12 +9,12 @@ import dev.kelpfs.master.topology.LayoutKey;
 /**
  * The validated options of an assignment.
  *
- * @param count number of consecutive keys, 1 to {@link FileKeys#MAX_COUNT}
- * @param constraints where the volume must be; its replication equals that of the key
- * @param fileBytes expected size of one file; 0 if unknown
- * @param growVolumes number of volumes to make if there are none; 0 for the configured number
- * @param preallocateBytes disk space that is reserved for each new volume
- * @param memoryMapMaxSizeMib passed on to volume servers
+ * @param count the number of consecutive keys, from 1 to {@link FileKeys#MAX_COUNT}
+ * @param constraints the placement constraints, with the same replication as the key
+ * @param fileBytes the expected size of one file, or 0 if unknown
+ * @param growVolumes the number of volumes to create if there are none, or 0 for the configured number
+ * @param preallocateBytes the disk space to preallocate for each new volume
+ * @param memoryMapMaxSizeMib passed through to volume servers
  */
 public record AssignOptions(
         long count, LayoutKey key, PlacementConstraints constraints, long fileBytes, int growVolumes, long preallocateBytes,

@@ -4,20 +4,24 @@ import dev.kelpfs.core.FileId;
 import dev.kelpfs.master.topology.NodeLocation;
 import java.util.List;
 
-/** The result of an assignment. Only bugs throw. */
+/** The result of an assignment. Exceptions indicate bugs only. */
 public sealed interface AssignOutcome {
     /**
-     * Files may be written to this volume.
+     * A successful assignment.
      *
-     * @param count number of consecutive keys, beginning with that of {@code first}
-     * @param locations the servers that have the volume, at least one
+     * @param count the number of consecutive keys, starting with that of {@code first}
+     * @param locations the servers that hold the volume, at least one
      */
     record Assigned(FileId first, long count, List<NodeLocation> locations) implements AssignOutcome {}
 
-    /** Nothing was assigned, but a retry may succeed. @param reason what the master waits for */
+    /**
+     * Nothing was assigned, but a retry may succeed.
+     *
+     * @param reason the condition that the master is waiting for
+     */
     record RetryLater(String reason, int afterSeconds) implements AssignOutcome {}
 
-    /** This master may not be the leader any more. Another one may assign in a moment. */
+    /** This master may no longer be the leader. Another one may be able to assign shortly. */
     record NotLeading() implements AssignOutcome {}
 
     /** The requested data center does not exist. */

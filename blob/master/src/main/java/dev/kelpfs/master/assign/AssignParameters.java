@@ -10,9 +10,9 @@ import dev.kelpfs.master.topology.LayoutKey;
 import java.util.OptionalLong;
 
 /**
- * The parameters of an assignment as the client sent them; empty texts and zeros mean the defaults.
+ * The raw parameters of an assignment. Empty strings and zeros select the defaults.
  *
- * @param preallocateBytes disk space to reserve for each new volume; empty for the configured size
+ * @param preallocateBytes the disk space to preallocate for each new volume, or empty for the configured size
  */
 public record AssignParameters(
         long count, String collection, String replication, String ttl, String diskType, String dataCenter, String rack,
@@ -21,19 +21,27 @@ public record AssignParameters(
     /**
      * The configured defaults.
      *
-     * @param replication used if a request has none
-     * @param preallocateBytes disk space to reserve for each new volume; 0 for none
+     * @param replication used if a request specifies none
+     * @param preallocateBytes the disk space to preallocate for each new volume, or 0 for none
      */
     public record Defaults(ReplicaPlacement replication, long preallocateBytes) {}
 
-    /** @throws IllegalArgumentException if a parameter is invalid; the message says what was expected and what came */
+    /**
+     * Validates the parameters and applies the defaults.
+     *
+     * @throws IllegalArgumentException if a parameter is invalid; the message includes the expected and actual values
+     */
     public AssignOptions read(Defaults defaults) {
         LayoutKey key = layout(defaults);
         return new AssignOptions(count == 0 ? 1 : count, key, constraints(key), fileBytes, growVolumes,
                 preallocateBytes.orElse(defaults.preallocateBytes), memoryMapMaxSizeMib);
     }
 
-    /** Reads the parameters as a request for new volumes. @throws IllegalArgumentException as {@link #read} does */
+    /**
+     * Interprets the parameters as a request for new volumes.
+     *
+     * @throws IllegalArgumentException as for {@link #read}
+     */
     public GrowthRequest readGrowth(Defaults defaults) {
         LayoutKey key = layout(defaults);
         return new GrowthRequest(

@@ -5,31 +5,32 @@ import dev.kelpfs.master.growth.Growth;
 import java.time.Duration;
 
 /**
- * Decides whether an assignment waits, and how it ends if it does not. Pure. Source: docs/protocol/master.md, Assigning file
- * ids.
+ * Decides whether an assignment waits, and its outcome if not. Has no side effects. Source: docs/protocol/master.md,
+ * Assigning file ids.
  *
- * <p>While the leader is new, missing servers may still connect, so requests wait for them. Later they fail at once with what
- * the topology lacks. Requests always wait for volumes that are being made. A leader without any server has just been started
- * together with them, which may take long on a busy machine, so it counts as new for longer.
+ * <p>While the leader is new, missing servers may still connect, so requests wait for them. Later, requests fail
+ * immediately with a description of what the topology lacks. Requests always wait for volumes that are being created. A
+ * leader with no servers at all was probably started together with them, which can be slow on a busy host, so it is
+ * considered new for longer.
  *
- * @param maxWait limit of any wait
- * @param maxServerWait limit of a wait for servers
- * @param newLeaderAge for so long after it became leader, servers may still be missing
- * @param firstServerAge the same while no server has connected
+ * @param maxWait the timeout for any wait
+ * @param maxServerWait the timeout when waiting for servers
+ * @param newLeaderAge how long after an election servers may still be missing
+ * @param firstServerAge like {@code newLeaderAge}, but while no server has connected
  */
 public record AssignWaitPolicy(Duration maxWait, Duration maxServerWait, Duration newLeaderAge, Duration firstServerAge) {
     public static final AssignWaitPolicy DEFAULT = new AssignWaitPolicy(Duration.ofSeconds(10), Duration.ofSeconds(9),
             Duration.ofSeconds(10), Duration.ofMinutes(1));
 
-    /** What the request waits for. */
+    /** The condition that a request is waiting on. */
     sealed interface Situation {
         /** There is a writable volume, but file keys are still being reserved. */
         record WaitingForKeys() implements Situation {}
 
-        /** There are new volumes that the registry does not contain yet. */
+        /** New volumes exist but are not in the registry yet. */
         record WaitingForRegistry(AssignOptions options) implements Situation {}
 
-        /** Volumes are being made, or that has ended. */
+        /** Volume growth is in progress or has just finished. */
         record Growing(AssignOptions options, Growth.Result result) implements Situation {}
 
         /** There is no writable volume, and automatic growth is disabled. */
@@ -38,21 +39,25 @@ public record AssignWaitPolicy(Duration maxWait, Duration maxServerWait, Duratio
         /** The known servers cannot hold such a volume. */
         record Impossible(AssignOptions options, String reason, boolean dataCenterKnown) implements Situation {}
 
-        /** No server with such disks is known. */
+        /** No known server has the requested disk type. */
         record NoServer(AssignOptions options, String reason) implements Situation {}
 
         /** The known servers have no free slots. */
         record NoSlots(AssignOptions options, String reason) implements Situation {}
 
-        /** Servers that are needed do not respond at the moment. */
+        /** Required servers are currently unresponsive. */
         record Unavailable(AssignOptions options, String reason) implements Situation {}
     }
 
-    /** What the request does next. */
+    /** The request's next action. */
     sealed interface Step {
         record Respond(AssignOutcome outcome) implements Step {}
 
-        /** Check again after a change, or after this time. @param growAgain discard the growth that ended, and begin another one */
+        /**
+         * Check again after a change or this timeout.
+         *
+         * @param growAgain whether to discard the finished growth and start a new one
+         */
         record Wait(Duration maxWait, boolean growAgain) implements Step {}
     }
 

@@ -20,10 +20,10 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Assigns file ids: a writable volume, a key and a cookie. Safe for all threads. */
+/** Assigns file ids, each consisting of a writable volume, a key and a cookie. Thread-safe. */
 public final class Assigner {
     private static final int MAX_WAITING = 1000;
-    /** Waiting requests check again at least this often, in case a change was not signaled. */
+    /** Waiting requests recheck at least this often, in case a change was not signaled. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private final LiveTopology topology;
@@ -39,10 +39,13 @@ public final class Assigner {
     private final Semaphore waiting = new Semaphore(MAX_WAITING);
 
     /**
-     * @param leaderAge how long this master has been the leader
-     * @param mayAssign false while another master could be the leader; checked for every assignment, so it must not wait
-     * @param placementRandom safe for all threads
-     * @param random generates cookies, so it must be hard to guess
+     * Creates an assigner.
+     *
+     * @param leaderAge supplies how long this master has been the leader
+     * @param mayAssign returns false while another master could be the leader; checked for every assignment, so it must
+     *     not block
+     * @param placementRandom must be thread-safe
+     * @param random generates cookies, so it must be unpredictable
      * @param onFailure called for every request that could not be served, even after waiting
      */
     public Assigner(
@@ -60,12 +63,12 @@ public final class Assigner {
         this.onFailure = onFailure;
     }
 
-    /** Assigns from existing volumes and keys; empty if the request would have to wait. Never waits. */
+    /** Assigns from existing volumes and keys without blocking, or returns empty if the request would have to wait. */
     public Optional<AssignOutcome.Assigned> assignNow(AssignOptions options) {
         Optional<WritableVolume> picked = topology.writable(options.key()).pick(options.constraints(), random::below);
         if (picked.isEmpty()) return Optional.empty();
         OptionalLong first = keys.take(options.count());
-        // Checked last, because a request that waited for volumes or keys may have outlived the leadership lease.
+        // Checked last, because a request that waited for volumes or keys may have outlived the leader lease.
         if (first.isEmpty() || !mayAssign.getAsBoolean()) return Optional.empty();
         WritableVolume volume = picked.get();
         volume.addPending(options.count(), options.fileBytes());
@@ -77,9 +80,10 @@ public final class Assigner {
     }
 
     /**
-     * Assigns file ids. If there is no writable volume, it has volumes made, and waits as long as {@link AssignWaitPolicy} says.
+     * Assigns file ids. If there is no writable volume, triggers volume growth and waits as long as
+     * {@link AssignWaitPolicy} allows.
      *
-     * @param abandoned checked now and then; true if the client no longer waits
+     * @param abandoned polled periodically; returns true if the client has stopped waiting
      */
     public AssignOutcome assign(AssignOptions options, BooleanSupplier abandoned) throws InterruptedException {
         Optional<AssignOutcome.Assigned> immediate = assignNow(options);
@@ -106,7 +110,7 @@ public final class Assigner {
             Optional<AssignOutcome.Assigned> now = assignNow(options);
             if (now.isPresent()) return now.get();
             if (!mayAssign.getAsBoolean()) return new AssignOutcome.NotLeading();
-            // A growth with other constraints may not help this request, which then needs its own.
+            // A growth with different constraints may not help this request, which then needs a separate one.
             if (growth != null && isIrrelevant(growth, options)) growth = null;
             if (growth == null && lacksWritableVolume(options)) growth = joinOrStartGrowth(options);
             Duration waited = ticker.since(arrived);
@@ -133,7 +137,8 @@ public final class Assigner {
     }
 
     /**
-     * Joins a growth under way, or begins one if the servers allow it. Otherwise null; {@link #situation} then finds the reason.
+     * Joins a growth in progress, or starts one if the servers allow it. Otherwise returns null, and {@link #situation}
+     * determines the reason.
      */
     private @Nullable Growth joinOrStartGrowth(AssignOptions options) {
         Optional<Growth> running = grower.findRunning(options.growth());
@@ -141,7 +146,7 @@ public final class Assigner {
         return !grower.isDisabled() && choose(options) instanceof PlacementResult.Chosen ? grower.grow(options.growth()) : null;
     }
 
-    /** Checks whether the servers could take a new volume now. */
+    /** Checks whether the servers could host a new volume now. */
     private PlacementResult choose(AssignOptions options) {
         return PlacementRule.choose(topology.candidates(options.key().diskType()), options.constraints(), placementRandom);
     }
@@ -161,7 +166,7 @@ public final class Assigner {
                     isDataCenterKnown(options));
             case PlacementResult.NoSlots(var reason) -> new AssignWaitPolicy.Situation.NoSlots(options, reason);
             case PlacementResult.Unavailable(var reason) -> new AssignWaitPolicy.Situation.Unavailable(options, reason);
-            // A server connected just now. The next round begins the growth.
+            // A server has just connected. The next round starts the growth.
             case PlacementResult.Chosen _ -> new AssignWaitPolicy.Situation.Growing(options, new Growth.Result.Running());
         };
     }

@@ -5,15 +5,15 @@ import java.nio.ByteBuffer;
 import java.util.random.RandomGenerator;
 
 /**
- * A fast source of random numbers for many threads. It reads them in blocks from one secure generator, because cookies must be
- * hard to guess. Threads are spread over a few stripes, so they rarely wait for each other. Safe for all threads.
+ * A fast, low-contention source of random numbers. It reads blocks from one secure generator, because cookies must be
+ * unpredictable, and spreads threads over a few stripes. Thread-safe.
  */
 public final class StripedRandom {
     private static final int STRIPES = 16;
     private static final int STRIPE_BYTES = 4096;
 
     private static final class Stripe {
-        /** Guarded by the stripe. */
+        /** Guarded by the stripe's monitor. */
         @GuardedBy("this")
         final ByteBuffer bytes = ByteBuffer.allocate(STRIPE_BYTES).limit(0);
     }
@@ -21,19 +21,27 @@ public final class StripedRandom {
     private final RandomGenerator source;
     private final Stripe[] stripes;
 
-    /** @param source used by one thread at a time */
+    /**
+     * Creates an instance with the default number of stripes.
+     *
+     * @param source the generator; accessed by one thread at a time
+     */
     public StripedRandom(RandomGenerator source) {
         this(source, STRIPES);
     }
 
-    /** @param stripes a power of two; with 1 the numbers only depend on the order of the calls */
+    /**
+     * Creates an instance.
+     *
+     * @param stripes a power of two; with 1, the output depends only on the call order
+     */
     public StripedRandom(RandomGenerator source, int stripes) {
         this.source = source;
         this.stripes = new Stripe[stripes];
         for (int i = 0; i < stripes; i++) this.stripes[i] = new Stripe();
     }
 
-    /** 32 random bits. */
+    /** Returns 32 random bits. */
     public int bits() {
         Stripe stripe = stripes[(int) Thread.currentThread().threadId() & stripes.length - 1];
         synchronized (stripe) {
@@ -42,7 +50,7 @@ public final class StripedRandom {
         }
     }
 
-    /** A number from 0 (inclusive) to {@code bound} (exclusive), as evenly distributed as 32 bits allow. */
+    /** Returns a number from 0 (inclusive) to {@code bound} (exclusive), as uniformly distributed as 32 bits allow. */
     public int below(int bound) {
         return (int) ((Integer.toUnsignedLong(bits()) * bound) >>> Integer.SIZE);
     }

@@ -1,6 +1,6 @@
 /**
- * Assigns file ids: a writable volume, a key and a cookie. Start at {@link dev.kelpfs.master.assign.Assigner}. It answers at
- * once if a writable volume exists. Otherwise it has volumes made, and the request waits as long as that can help. Source:
+ * File id assignment. Start with {@link dev.kelpfs.master.assign.Assigner}, which responds immediately if a writable
+ * volume exists. Otherwise it triggers volume growth, and the request waits as long as that may help. Source:
  * docs/protocol/master.md, Assigning file ids, File keys.
  */
 @NullMarked

@@ -18,29 +18,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes collections on all servers in parallel. If one server fails, the others still delete their volumes. It reports success
- * only if no server that is known to have had a volume still has it. Safe for all threads.
+ * Deletes a collection on all servers in parallel. If one server fails, the others still delete their volumes. Reports
+ * success only if every server known to have held one of its volumes has deleted it. Thread-safe.
  */
 public final class CollectionRemover {
     private static final Logger LOG = LoggerFactory.getLogger(CollectionRemover.class);
     /** Deleting thousands of large files can take minutes. */
     private static final Duration DEADLINE = Duration.ofMinutes(5);
 
-    /** Longer than a server needs to make one volume. */
+    /** Timeout for in-progress growth, longer than a server needs to create one volume. */
     private static final long GROWTH_SECONDS = 60;
 
     /** The result of a deletion. */
     public sealed interface Result {
-        /** All its volumes are deleted. @param servers number of servers that had volumes of it */
+        /**
+         * All of the collection's volumes were deleted.
+         *
+         * @param servers the number of servers that held them
+         */
         record Removed(int servers) implements Result {}
 
-        /** The collection does not exist: no server had a volume of it, and no client asked for one. */
+        /** The collection does not exist: no server held a volume of it, and no client requested one. */
         record Unknown() implements Result {}
 
-        /** Nothing was deleted. @param reason why, and what to do */
+        /**
+         * Nothing was deleted.
+         *
+         * @param reason the cause and the remedy
+         */
         record Refused(String reason) implements Result {}
 
-        /** Some volumes are left. @param reason where and why, and what to do */
+        /**
+         * Some volumes remain.
+         *
+         * @param reason the affected servers, the cause and the remedy
+         */
         record Incomplete(String reason) implements Result {}
     }
 
@@ -52,9 +64,13 @@ public final class CollectionRemover {
     private final ExecutorService threads;
 
     /**
-     * @param absentHolders returns the ids of servers that are not connected and had volumes of a collection when they last were
-     * @param absentFilers returns the filers whose names nobody serves now; a collection may have the data of their files
-     * @param threads may hold many blocked tasks
+     * Creates a remover.
+     *
+     * @param absentHolders returns the ids of disconnected servers that held volumes of a collection when last
+     *     connected
+     * @param absentFilers returns the filers whose metadata is currently not served; a collection may hold their files'
+     *     data
+     * @param threads must tolerate many blocked tasks
      */
     public CollectionRemover(
             LiveTopology topology, VolumeGrower grower, VolumeServerCalls servers, Function<String, List<String>> absentHolders,
@@ -67,12 +83,15 @@ public final class CollectionRemover {
         this.threads = threads;
     }
 
-    /** Ids of the servers that are not connected and had volumes of a collection when they last were. */
+    /** Returns the ids of disconnected servers that held volumes of a collection when last connected. */
     public List<String> disconnectedHolders(String collection) {
         return absentHolders.apply(collection);
     }
 
-    /** Deletes all volumes of a collection, normal and erasure coded; the empty name is the default collection. */
+    /**
+     * Deletes all of a collection's volumes, both regular and erasure-coded. The empty name denotes the default
+     * collection.
+     */
     public Result remove(String collection) throws InterruptedException {
         try {
             return removeWithoutGrowth(collection);
@@ -117,7 +136,11 @@ public final class CollectionRemover {
         return absent.isEmpty() ? failures.size() : failures.size() - 1;
     }
 
-    /** @return the reason of a failure; empty if there was none */
+    /**
+     * Deletes the collection on one server.
+     *
+     * @return the failure reason, or the empty string on success
+     */
     private String removeOn(NodeLocation holder, String collection) {
         DeleteCollectionRequest request = DeleteCollectionRequest.newBuilder().setCollection(collection).build();
         try {

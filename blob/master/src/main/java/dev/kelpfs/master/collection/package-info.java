@@ -1,7 +1,7 @@
 /**
- * Deletes whole collections on all servers that hold volumes of them. Start at
- * {@link dev.kelpfs.master.collection.CollectionRemover}. Source: docs/protocol/master.md, Managing volumes over HTTP, gRPC
- * interface.
+ * Deletes entire collections from all servers that hold their volumes. Start with
+ * {@link dev.kelpfs.master.collection.CollectionRemover}. Source: docs/protocol/master.md, Managing volumes over HTTP,
+ * gRPC interface.
  */
 @NullMarked
 package dev.kelpfs.master.collection;

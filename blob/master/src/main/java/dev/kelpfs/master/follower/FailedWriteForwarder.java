@@ -11,9 +11,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Forwards clients' reports of failed writes to the leader without waiting for a response. Drops a report while no leader is
- * known or too many are being sent: a new leader checks all servers anyway, and the next failed write causes a new report. Safe
- * for all threads.
+ * Asynchronously forwards clients' failed-write reports to the leader. A report is dropped if no leader is known or too
+ * many are in flight: a new leader checks all servers anyway, and the next failed write triggers another report.
+ * Thread-safe.
  */
 public final class FailedWriteForwarder {
     private static final int MAX_IN_FLIGHT = 64;
@@ -28,7 +28,7 @@ public final class FailedWriteForwarder {
         this.channels = channels;
     }
 
-    /** Sends the report to the leader, marked as forwarded, so that the receiver does not forward it again. */
+    /** Sends the report to the leader, marked so that the receiver does not forward it again. */
     public void forward(FailedWrite report) {
         Optional<ServerAddress> leader = leaderTracker.current().map(LeaderTracker.Leader::address);
         if (leader.isEmpty() || !permits.tryAcquire()) return;

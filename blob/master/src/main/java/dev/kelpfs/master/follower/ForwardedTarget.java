@@ -1,6 +1,6 @@
 package dev.kelpfs.master.follower;
 
-/** Rewrites the target of a request so that it is a valid URI from which a master reads the same path and parameters. */
+/** Rewrites a request target into a valid URI that a master parses to the same path and parameters. */
 final class ForwardedTarget {
     private static final char[] HEX = "0123456789ABCDEF".toCharArray();
     private static final String ALLOWED = "-_.~!$&'()*+,;=:@/?";
@@ -9,10 +9,11 @@ final class ForwardedTarget {
     private ForwardedTarget() {}
 
     /**
-     * Pure function.
+     * Returns the rewritten target.
      *
-     * @param rawPath with valid escapes only, one char for each byte of the request line
-     * @param rawQuery the same, but escapes may be invalid: such parameters are left out, as all masters ignore them
+     * @param rawPath the path, with only valid escapes and one char per request line byte
+     * @param rawQuery the query in the same form; parameters with invalid escapes are dropped, since all masters ignore
+     *     them
      */
     static String of(String rawPath, String rawQuery) {
         StringBuilder out = new StringBuilder(rawPath.length() + rawQuery.length() + 16);

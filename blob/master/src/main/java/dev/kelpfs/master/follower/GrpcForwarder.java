@@ -19,14 +19,17 @@ import io.grpc.stub.MetadataUtils;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** Forwards unary gRPC calls to the leader, over one hop at most. Safe for all threads; calls wait. */
+/** Forwards unary gRPC calls to the leader, over at most one hop. Thread-safe; calls block. */
 public final class GrpcForwarder {
-    /** Header of every call that a master forwards. The receiver does not forward such a call again. */
+    /** Header that marks a forwarded call, which the receiver does not forward again. */
     public static final Metadata.Key<String> FORWARDED = Metadata.Key.of("kelp-forwarded-by", Metadata.ASCII_STRING_MARSHALLER);
 
 
     private static final int TIMEOUT_SECONDS = 120;
-    /** Limit for a vacuum, which takes as long as the disks need. The keep-alive of the connection detects a dead leader earlier. */
+    /**
+     * Timeout for a vacuum, which takes as long as the disks need. The connection's keepalive detects a dead leader
+     * sooner.
+     */
     private static final int VACUUM_TIMEOUT_SECONDS = 24 * 3600;
 
     private final LeaderWaitQueue waitQueue;
@@ -44,8 +47,8 @@ public final class GrpcForwarder {
     /**
      * Forwards a call and returns the leader's response.
      *
-     * @param repeatable true if the call is idempotent
-     * @throws StatusRuntimeException the error of the leader; {@link NotLeader} if there was no leader
+     * @param idempotent whether the call is safe to retry
+     * @throws StatusRuntimeException the leader's error, or {@link NotLeader} if there was no leader
      */
     public <Q, A> A forward(MethodDescriptor<Q, A> method, Q request, boolean repeatable) throws InterruptedException {
         try {

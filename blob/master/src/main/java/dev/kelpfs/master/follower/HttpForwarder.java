@@ -32,30 +32,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forwards HTTP requests to the leader, over one hop at most, and streams bodies in both directions. A header marks a forwarded
- * request; a master that does not lead refuses such a request instead of forwarding it again. Safe for all threads.
+ * Forwards HTTP requests to the leader over at most one hop, streaming bodies in both directions. Forwarded requests
+ * are marked with a header, and a non-leader rejects them instead of forwarding them again. Thread-safe.
  */
 public final class HttpForwarder implements AutoCloseable {
-    /** Request header: the master that forwarded the request. */
+    /** Request header naming the master that forwarded the request. */
     public static final String FORWARDED = "X-Kelp-Forwarded-By";
-    /** Response header: this master does not lead, and nothing was done. */
+    /** Response header indicating that this master is not the leader and did nothing. */
     public static final String NOT_LEADER = "X-Kelp-Not-Leader";
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpForwarder.class);
     private static final String FORWARDED_FOR = "X-Forwarded-For";
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
     private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(130);
-    /** Timeouts of slow requests. A vacuum takes as long as the disks need, and the leader allows an upload half an hour. */
+    /**
+     * Timeouts for slow requests. A vacuum takes as long as the disks need, and the leader allows 30 minutes for an
+     * upload.
+     */
     private static final Map<String, Duration> SLOW_PATH_LIMITS =
             Map.of("/vol/vacuum", Duration.ofHours(24), "/submit", Duration.ofMinutes(31));
     private static final int SMALL_BODY_BYTES = 64 << 10;
     private static final int BUFFER_BYTES = 16 << 10;
-    /** Headers that belong to a single connection, or that the server writes itself. */
+    /** Hop-by-hop headers, and headers that the server sets itself. */
     private static final Set<String> HOP_HEADERS = Set.of(
             "connection", "keep-alive", "proxy-authenticate", "proxy-authorization", "te", "trailer", "transfer-encoding", "upgrade",
             "host", "content-length", "date", "expect", "http2-settings");
 
-    /** Paths that are not idempotent, although people call them by GET. */
+    /** Paths that are not idempotent, even though clients call them with GET. */
     private static final Set<String> NOT_REPEATABLE = Set.of("/vol/grow", "/vol/vacuum", "/col/delete", "/submit");
 
     private final LeaderWaitQueue waitQueue;
@@ -64,13 +67,15 @@ public final class HttpForwarder implements AutoCloseable {
     private final ServerAddress self;
     private final ExecutorService threads;
     private final PeerHttpSettings outgoing;
-    /** Created on first use, because a master that always leads needs none. Guarded by this. */
+    /** Created lazily, because a master that always leads never needs it. */
     @GuardedBy("this")
     private @Nullable HttpClient client;
 
     /**
-     * @param threads run the tasks of the HTTP client; owned by the caller
-     * @param outgoing settings of connections between masters
+     * Creates a forwarder.
+     *
+     * @param threads runs the HTTP client's tasks; owned by the caller
+     * @param outgoing the settings for connections between masters
      */
     public HttpForwarder(
             LeaderWaitQueue waitQueue, LeaderResponseWaiter responseWaiter, PendingLeadership pendingLeadership,
@@ -95,8 +100,8 @@ public final class HttpForwarder implements AutoCloseable {
     }
 
     /**
-     * Forwards the request and sends the leader's response to the client, or 503 if no leader responds in time. Runs on the
-     * event loop.
+     * Forwards the request and relays the leader's response, or responds with 503 if no leader responds in time. Runs
+     * on the event loop.
      */
     public void forward(Exchange exchange) {
         if (!pendingLeadership.isTermStarting()) {
@@ -115,8 +120,8 @@ public final class HttpForwarder implements AutoCloseable {
     }
 
     /**
-     * Sends the leader a test request. The first use of the HTTP client takes a quarter of a second in a new process; without
-     * this, the first request after a failover would have to wait for it.
+     * Sends the leader a test request. The HTTP client's first use takes 250 ms in a cold JVM, which would otherwise
+     * delay the first request after a failover.
      */
     public void warmUp() throws InterruptedException {
         try {
@@ -162,9 +167,9 @@ public final class HttpForwarder implements AutoCloseable {
     }
 
     /**
-     * Pure function.
+     * Returns whether a request is safe to retry.
      *
-     * @param read true if the method is GET or HEAD
+     * @param read whether the method is GET or HEAD
      */
     static boolean isRepeatable(boolean read, String path) {
         return path.equals("/dir/assign") || (read && !NOT_REPEATABLE.contains(path));
@@ -203,9 +208,9 @@ public final class HttpForwarder implements AutoCloseable {
     }
 
     /**
-     * The method to forward with. The JDK's client repeats a GET up to four times when a connection ends without a response.
-     * Requests that are not idempotent are therefore sent as POST: the leader accepts any method for them, except for
-     * {@code /submit}, which does nothing without a POST.
+     * Returns the method to forward with. The JDK client retries a GET up to four times if the connection closes
+     * without a response, so non-idempotent requests are sent as POST. The leader accepts any method for them, except
+     * for {@code /submit}, which has no effect without POST.
      */
     private static String method(Request request) {
         boolean changes = request.isRead() && !isRepeatable(true, request.path()) && !request.path().equals("/submit");
@@ -237,7 +242,7 @@ public final class HttpForwarder implements AutoCloseable {
             response.body().close();
             return length < 0 ? reply : reply.headLength(length);
         }
-        // Reads a small response at once, so that the request can be sent to the next leader if the response is cut off.
+        // Buffer small responses, so that the request can be retried on the next leader if the response is truncated.
         if (length >= 0 && length <= SMALL_BODY_BYTES) {
             try (InputStream body = response.body()) {
                 return reply.body(body.readAllBytes());
@@ -262,7 +267,7 @@ public final class HttpForwarder implements AutoCloseable {
         if (client != null) client.shutdownNow();
     }
 
-    /** The body of a request. A small one is read at once, so that it can be sent again; a larger one is streamed once. */
+    /** A request body. Small bodies are buffered so that they can be resent; larger ones are streamed once. */
     private static final class Body {
         private final byte[] whole;
         private final BodyReader rest;
@@ -287,7 +292,7 @@ public final class HttpForwarder implements AutoCloseable {
             return small;
         }
 
-        /** True if no byte of the body was sent, so that the request can be repeated. */
+        /** Returns whether the body is still intact, so that the request can be retried. */
         boolean isUnsent() {
             return small || !readStarted;
         }
@@ -301,7 +306,7 @@ public final class HttpForwarder implements AutoCloseable {
         }
     }
 
-    /** The body of a request as an input stream for the HTTP client. */
+    /** Adapts a request body to an input stream for the HTTP client. */
     private static final class ReaderStream extends InputStream {
         private final BodyReader reader;
 

@@ -14,10 +14,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
- * Waits for the leader's response. If leadership changes, idempotent requests are cancelled at once, so that the caller can
- * retry them at the new leader. Other requests continue to wait, because a master that transferred its leadership still
- * completes them, even large uploads. They fail only when that master does not respond to probes any more; their outcome is
- * unknown then. Safe for all threads; calls wait.
+ * Waits for the leader's response. On a leader change, idempotent requests are cancelled immediately so that the caller
+ * can retry them on the new leader. Other requests keep waiting, because a master that transferred its leadership still
+ * completes them, even large uploads. They fail only when that master stops responding to probes, in which case their
+ * outcome is unknown. Thread-safe; calls block.
  */
 public final class LeaderResponseWaiter {
     private static final Duration PROBE_PAUSE = Duration.ofSeconds(1);
@@ -28,8 +28,10 @@ public final class LeaderResponseWaiter {
     private final Ticker ticker;
 
     /**
-     * @param isAlive probes a master; may wait about a second
-     * @param threads run the probes; owned by the caller
+     * Creates a waiter.
+     *
+     * @param isAlive probes a master; may block for about a second
+     * @param threads runs the probes; owned by the caller
      */
     public LeaderResponseWaiter(LeaderTracker leaderTracker, Predicate<ServerAddress> isAlive, Executor threads, Ticker ticker) {
         this.leaderTracker = leaderTracker;
@@ -38,7 +40,7 @@ public final class LeaderResponseWaiter {
         this.ticker = ticker;
     }
 
-    /** The master that had the request no longer leads and does not respond. The outcome of the request is unknown. */
+    /** Thrown when the master handling a request has lost leadership and stopped responding. The outcome is unknown. */
     static final class LostException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -48,10 +50,10 @@ public final class LeaderResponseWaiter {
     }
 
     /**
-     * Waits for the response.
+     * Blocks until the response arrives.
      *
-     * @param repeatable true if the request is idempotent
-     * @throws ExecutionException if the request failed while the master still led
+     * @param idempotent whether the request is safe to retry
+     * @throws ExecutionException if the request failed while that master was still the leader
      */
     <A> A await(Leader leader, Future<A> response, boolean repeatable)
             throws ExecutionException, InterruptedException, LeaderWaitQueue.NotDoneException, LostException {
@@ -78,7 +80,7 @@ public final class LeaderResponseWaiter {
         return new LostException(leader, cause);
     }
 
-    /** Cancels the request once the master that has it no longer leads and does not respond to probes. */
+    /** Cancels the request once the master handling it has lost leadership and stopped responding to probes. */
     private void cancelWhenDead(ServerAddress master, Future<?> response) {
         try {
             threads.execute(() -> {

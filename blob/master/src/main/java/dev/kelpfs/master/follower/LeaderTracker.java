@@ -15,21 +15,21 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks who leads, and lets callers wait for a leader. Safe for all threads. */
+/** Tracks the current leader and lets callers wait for one. Thread-safe. */
 public final class LeaderTracker {
     private final Supplier<ServerAddress> self;
     private final Ticker ticker;
-    /** Listeners in the order of their registration. */
+    /** Listeners in registration order. */
     private final NavigableMap<Long, Runnable> listeners = new ConcurrentSkipListMap<>();
     private final AtomicLong nextListenerId = new AtomicLong();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed;
-    /** Written under the lock. */
+    /** Written only while holding {@code lock}. */
     private volatile Optional<Leader> current = Optional.empty();
     private volatile long term;
     private volatile boolean sawLeader;
 
-    /** A leader and its term; may be this master itself. */
+    /** A leader and its term. The leader may be this master. */
     public record Leader(ServerAddress address, long term) {
         @Override
         public boolean equals(Object other) {
@@ -42,7 +42,11 @@ public final class LeaderTracker {
         }
     }
 
-    /** @param self supplies the current address of this master */
+    /**
+     * Creates a tracker.
+     *
+     * @param self supplies this master's current address
+     */
     public LeaderTracker(StateLog log, Supplier<ServerAddress> self, Ticker ticker) {
         this.self = self;
         this.ticker = ticker;
@@ -76,7 +80,7 @@ public final class LeaderTracker {
         return term;
     }
 
-    /** True once a leader was known since the start of this process. */
+    /** Returns whether any leader has been known since this process started. */
     public boolean hasSeenLeader() {
         return sawLeader;
     }
@@ -84,8 +88,8 @@ public final class LeaderTracker {
     /**
      * Waits for a leader other than the one that failed.
      *
-     * @param failed null to accept any leader
-     * @return the leader; empty if there was none in time
+     * @param failed the leader to exclude, or null to accept any
+     * @return the leader, or empty on timeout
      */
     public Optional<Leader> await(@Nullable Leader failed, Duration longest) throws InterruptedException {
         long start = ticker.nanos();
@@ -102,14 +106,14 @@ public final class LeaderTracker {
         }
     }
 
-    /** Registers a listener for changes of the leader. It must be quick. */
+    /** Registers a listener for leader changes. It must be fast. */
     public Listening onChange(Runnable action) {
         Long listenerId = nextListenerId.getAndIncrement();
         listeners.put(listenerId, action);
         return () -> listeners.remove(listenerId);
     }
 
-    /** Removes a listener. */
+    /** A listener registration. Closing it removes the listener. */
     @FunctionalInterface
     public interface Listening extends AutoCloseable {
         @Override

@@ -8,23 +8,26 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to the leader, and holds them while there is none: for a short time after a leader was lost, longer after the
- * start of the process, when the first election may still be going on. Safe for all threads. Calls wait, so do not call this on
- * event loops.
+ * Sends requests to the leader, and queues them while there is none: briefly after a leader is lost, and longer after
+ * startup, when the first election may still be in progress. Thread-safe. Calls block, so they must not be made on an
+ * event loop.
  */
 public final class LeaderWaitQueue {
     private static final int MAX_WAITING = 1000;
-    /** Limit for requests that wait or are at the leader; most are at the leader, which takes long for some. */
+    /**
+     * Maximum number of requests that are queued or in flight to the leader. Most are in flight, and some of those are
+     * slow.
+     */
     private static final int MAX_IN_FLIGHT = 2000;
     private static final Duration WAIT_AFTER_LEADER_LOSS = Duration.ofSeconds(2);
     private static final Duration WAIT_AFTER_START = Duration.ofSeconds(9);
     /**
-     * Pause before the same leader is tried again after it refused, unless another leader comes first. A refusing leader was
-     * mostly elected a moment ago and is about to start its term. The pause grows with the number of waiting requests.
+     * Backoff before retrying a leader that rejected a request, unless another leader appears first. Such a leader has
+     * usually just been elected and is about to start its term. The backoff grows with the number of queued requests.
      */
     private static final Duration RETRY_PAUSE = Duration.ofMillis(10);
     private static final Duration RETRY_PAUSE_PER_WAITING = Duration.ofNanos(100_000);
-    /** After this time no further leader is tried, whatever the time was spent on. */
+    /** Overall deadline after which no further leader is tried, regardless of how the time was spent. */
     private static final Duration TOTAL_LIMIT = Duration.ofSeconds(30);
 
     private final LeaderTracker leaderTracker;
@@ -33,12 +36,15 @@ public final class LeaderWaitQueue {
     private final Semaphore waiting = new Semaphore(MAX_WAITING);
     private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
 
-    /** Tells whether a leader may still be found. Called by all threads; must not wait. */
+    /** Reports whether a leader may still be found. Called from any thread; must not block. */
     public interface QuorumStatus {
-        /** What keeps this master from taking part in the cluster, as text for people; empty if nothing does. */
+        /**
+         * Returns a user-facing reason that this master cannot participate in the cluster, or the empty string if it
+         * can.
+         */
         String waitReason();
 
-        /** True if there will be no leader until a person does something. */
+        /** Returns whether there will be no leader until an operator intervenes. */
         boolean needsAdministrator();
     }
 
@@ -48,14 +54,18 @@ public final class LeaderWaitQueue {
         this.ticker = ticker;
     }
 
-    /** One attempt at one leader. */
+    /** One attempt against one leader. */
     @FunctionalInterface
     public interface Try<A> {
-        /** @throws NotDoneException if the leader certainly did nothing, or if the request is idempotent */
+        /**
+         * Sends the request.
+         *
+         * @throws RetryableException if it failed and either certainly had no effect or is idempotent
+         */
         A at(Leader leader) throws Exception;
     }
 
-    /** An attempt failed and may be repeated. */
+    /** Thrown when an attempt failed and is safe to retry. */
     public static final class NotDoneException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -64,7 +74,7 @@ public final class LeaderWaitQueue {
         }
     }
 
-    /** No leader completed the request in time. */
+    /** Thrown when no leader completed the request in time. */
     public static final class NoLeaderException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -73,7 +83,7 @@ public final class LeaderWaitQueue {
         }
     }
 
-    /** Sends the request to the leader, and to the next leader if that fails, until one responds or the time is up. */
+    /** Sends the request to the leader, failing over to the next leader until one responds or the time runs out. */
     public <A> A atLeader(Try<A> request) throws Exception {
         if (!inFlight.tryAcquire()) {
             throw new NoLeaderException(MAX_IN_FLIGHT + " requests are already in flight to the leader; try again shortly");

@@ -8,7 +8,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.TimeUnit;
 
-/** Checks whether other masters respond at all. A process that is paused or cut off does not. Safe for all threads. */
+/** Checks whether another master responds at all, which a paused or partitioned process does not. Thread-safe. */
 public final class MasterLivenessProbe {
     private static final int TIMEOUT_SECONDS = 1;
 
@@ -18,7 +18,7 @@ public final class MasterLivenessProbe {
         this.channels = channels;
     }
 
-    /** Waits up to one second for a response. */
+    /** Returns whether the master responds within one second. */
     public boolean isAlive(ServerAddress master) {
         try {
             SeaweedGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)

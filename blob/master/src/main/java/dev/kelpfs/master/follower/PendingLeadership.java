@@ -3,20 +3,20 @@ package dev.kelpfs.master.follower;
 import dev.kelpfs.http.Exchange;
 
 /**
- * Tells whether this master is about to lead. Between the election and the start of the term, which commits to the log,
- * requests are held instead of forwarded. Safe for all threads.
+ * Reports whether this master is about to become the leader. Between the election and the start of the term, which
+ * requires log commits, requests are held instead of forwarded. Thread-safe.
  */
 public interface PendingLeadership {
-    /** True if this master was elected and its term has not started yet. */
+    /** Returns whether this master has been elected but its term has not started yet. */
     boolean isTermStarting();
 
-    /** Waits until the term has started or cannot start, 2 s at most. */
+    /** Waits up to 2 s until the term has started or failed to start. */
     void await() throws InterruptedException;
 
     /**
-     * Answers the request as the leader. Runs on the event loop.
+     * Serves the request as the leader. Runs on the event loop.
      *
-     * @return false if this master does not lead; nothing was done then
+     * @return false if this master is not the leader, in which case nothing was done
      */
     boolean responds(Exchange exchange) throws Exception;
 }

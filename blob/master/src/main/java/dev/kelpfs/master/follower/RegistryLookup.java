@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Looks up volumes in the replicated registry, which works without a leader. Safe for all threads. */
+/** Looks up volumes in the replicated registry, which works without a leader. Thread-safe. */
 public final class RegistryLookup {
     private final StateLog log;
 
@@ -22,11 +22,14 @@ public final class RegistryLookup {
         this.log = log;
     }
 
-    /** The servers that have the volume and are up; for an erasure coded volume, those of each shard. Empty if there are none. */
+    /**
+     * Returns the live servers that hold a volume, listed per shard for an erasure-coded one, or empty if there are
+     * none.
+     */
     public Optional<LocatedVolume> locate(VolumeId volume) {
         return log.read(state -> {
             Optional<LocatedVolume> shards = erasureCoded(state.registry(), volume.bits());
-            // A plain copy beside all shards is older than they are.
+            // A regular replica alongside a complete set of shards is older than the shards.
             boolean complete = shards.isPresent() && shards.get().locations().size() >= ShardRatio.DEFAULT.total();
             return complete ? shards : whole(state.registry(), volume.bits()).or(() -> shards);
         });
@@ -66,7 +69,7 @@ public final class RegistryLookup {
         return locations.isEmpty() ? Optional.empty() : Optional.of(new LocatedVolume(name, locations));
     }
 
-    /** The location of a registered server. */
+    /** Returns the location of a registered server. */
     private static NodeLocation location(RegisteredNode node) {
         return new NodeLocation(node.getId(), node.getAddress(), node.getPublicUrl(), node.getGrpcPort(), node.getDataCenter(),
                 node.getRack());

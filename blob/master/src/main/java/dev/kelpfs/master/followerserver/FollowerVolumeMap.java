@@ -20,11 +20,11 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
 /**
- * The locations of all volumes as the leader streams them. They are kept when no master responds. The stream contains no
- * collections, so lookups here ignore the requested collection. Safe for all threads.
+ * The locations of all volumes as streamed by the leader, retained during a master outage. The stream carries no
+ * collections, so lookups ignore the requested collection. Thread-safe.
  */
 public final class FollowerVolumeMap implements AutoCloseable {
-    /** The client type that this process reports to masters. Masters do not count clients of this type as members. */
+    /** The client type reported to the masters, which do not count it as a cluster member. */
     private static final String KIND = "master.follower";
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(5);
@@ -40,10 +40,10 @@ public final class FollowerVolumeMap implements AutoCloseable {
     }
 
     /**
-     * Starts to follow the masters. Returns at once, whether or not a master is running.
+     * Starts following the masters. Returns immediately, even if no master is running.
      *
-     * @param masters one is enough, all are better
-     * @param channels owned by the caller, who closes them after this object
+     * @param masters one is sufficient, but listing all is recommended
+     * @param channels owned by the caller, and closed after this object
      */
     public static FollowerVolumeMap follow(List<ServerAddress> masters, ServerAddress self, RpcChannels channels, Ticker ticker) {
         ClientOptions defaults = ClientOptions.of(masters);
@@ -52,13 +52,13 @@ public final class FollowerVolumeMap implements AutoCloseable {
         return new FollowerVolumeMap(List.copyOf(masters), ClusterVolumeMap.follow(options, KIND, self.http(), channels));
     }
 
-    /** Looks up a volume in the local map; never waits. */
+    /** Looks up a volume in the local map without blocking. */
     public Found find(VolumeId volume) {
         List<Location> servers = map.known(volume);
         return servers.isEmpty() ? new Found.Unknown("this master.follower does not know volume " + volume) : found(servers);
     }
 
-    /** Asks the masters for volumes that are missing in the local map; waits for a few seconds at most. */
+    /** Queries the masters for volumes that are missing from the local map. Blocks for at most a few seconds. */
     public Function<VolumeId, Found> ask(Set<VolumeId> volumes) {
         if (!requests.tryAcquire()) {
             Found busy = new Found.Unknown(MAX_REQUESTS + " lookups are already in flight to the masters; try again shortly");
@@ -89,22 +89,22 @@ public final class FollowerVolumeMap implements AutoCloseable {
         return new Found.Available(new LocatedVolume(CollectionName.DEFAULT, locations));
     }
 
-    /** The masters that this process was started with. */
+    /** Returns the masters that this process was started with. */
     public List<ServerAddress> masters() {
         return masters;
     }
 
-    /** The master that it follows now. */
+    /** Returns the master that is currently being followed. */
     public Optional<ServerAddress> leader() {
         return map.leader();
     }
 
-    /** True once a leader has sent the locations of all volumes. */
+    /** Returns whether a leader has sent the locations of all volumes. */
     public boolean isComplete() {
         return map.isComplete();
     }
 
-    /** The number of volumes in the map. */
+    /** Returns the number of volumes in the map. */
     public int count() {
         return map.volumes();
     }

@@ -1,5 +1,5 @@
 /**
- * The volume map of {@code master.follower}, which the leader keeps up to date. This process does not vote. Start at
+ * The volume map of {@code master.follower}, a non-voting process that the leader keeps up to date. Start with
  * {@link dev.kelpfs.master.followerserver.FollowerVolumeMap}.
  */
 @NullMarked

@@ -7,30 +7,37 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits for volume servers that are still expected to connect, as {@link GrowthReadiness} decides. Safe for all threads. */
+/** Waits for volume servers that {@link GrowthReadiness} still expects to connect. Thread-safe. */
 final class ExpectedServers {
-    /** New volumes are writable only after the registry contains them, which takes a moment. */
+    /** Time allowed for new volumes to reach the registry, which they must do before they are writable. */
     private static final Duration FOR_REGISTRY = Duration.ofSeconds(2);
-    /** Volumes are held back at most this long, even if servers keep connecting. */
+    /** Maximum time that volume creation is deferred, even if servers keep connecting. */
     private static final Duration MAX_HOLD = Duration.ofSeconds(5);
 
     private final Supplier<GrowthReadiness.Facts> facts;
     private final LiveTopology topology;
     private final Ticker ticker;
 
-    /** @param facts returns what is known now about missing servers */
+    /**
+     * Creates the waiter.
+     *
+     * @param facts supplies the current information about missing servers
+     */
     ExpectedServers(Supplier<GrowthReadiness.Facts> facts, LiveTopology topology, Ticker ticker) {
         this.facts = facts;
         this.topology = topology;
         this.ticker = ticker;
     }
 
-    /** How long to wait until the topology is complete enough to decide that volumes are missing; zero if it is. */
+    /**
+     * Returns the time until the topology is complete enough to conclude that volumes are missing, or zero if it
+     * already is.
+     */
     Duration untilReady() {
         return GrowthReadiness.DEFAULT.untilReady(facts.get());
     }
 
-    /** Waits until the topology is complete enough to decide that volumes of a layout are missing. */
+    /** Waits until the topology is complete enough to conclude that a layout needs more volumes. */
     void awaitReady(LayoutKey key) throws InterruptedException {
         for (Duration wait = untilReady(); !wait.isZero(); wait = untilReady()) {
             long seen = topology.changeSignal().version();
@@ -44,12 +51,16 @@ final class ExpectedServers {
         }
     }
 
-    /** True if a server connected a moment ago. Servers that are started together connect one after another. */
+    /** Returns whether a server has just connected. Servers that are started together connect one after another. */
     boolean hasRecentConnections() {
         return !GrowthReadiness.DEFAULT.untilServersSettled(facts.get()).isZero();
     }
 
-    /** Waits until no more servers connect. @param enough ends the wait early; checked whenever the topology changes */
+    /**
+     * Waits until servers stop connecting.
+     *
+     * @param enough ends the wait early; checked on every topology change
+     */
     void await(BooleanSupplier enough) throws InterruptedException {
         long startNanos = ticker.nanos();
         while (true) {

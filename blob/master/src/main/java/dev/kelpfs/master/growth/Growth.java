@@ -5,36 +5,36 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** One request to make new volumes, and its result once it has one. Safe for all threads. */
+/** A request to create volumes, and its eventual result. Thread-safe. */
 public final class Growth {
-    /** What came of the request. */
+    /** The outcome of the request. */
     public sealed interface Result {
         /**
-         * Volumes were made.
+         * Volumes were created.
          *
-         * @param volumes number of volumes, each counted once
-         * @param replicas number of copies of all volumes
-         * @param shortfall why there are fewer volumes than requested; empty if all were made
+         * @param volumes the number of logical volumes
+         * @param replicas the total number of replicas
+         * @param shortfall the reason that fewer volumes were created than requested, or empty if all were
          */
         record Grown(int volumes, int replicas, String shortfall) implements Result {}
 
         /** The known servers could not satisfy the constraints even if they were empty. */
         record Impossible(String reason) implements Result {}
 
-        /** The known servers could satisfy the constraints, but too few have room for another volume. */
+        /** The known servers could satisfy the constraints, but too few have a free slot. */
         record NoSlots(String reason) implements Result {}
 
-        /** The volumes could not be made. A later attempt may succeed. */
+        /** The volumes could not be created. A retry may succeed. */
         record Failed(String reason) implements Result {}
 
-        /** Volumes are still being made. */
+        /** Volumes are still being created. */
         record Running() implements Result {}
     }
 
     private final GrowthRequest request;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition finished;
-    /** Written under the lock. */
+    /** Written only while holding {@code lock}. */
     private volatile Result result = new Result.Running();
     private volatile boolean cancelled;
     private volatile boolean waitingForServers;
@@ -44,7 +44,7 @@ public final class Growth {
         this.finished = ticker.newCondition(lock);
     }
 
-    /** The request. */
+    /** Returns the request. */
     public GrowthRequest request() {
         return request;
     }
@@ -63,7 +63,7 @@ public final class Growth {
         return !(result instanceof Result.Running);
     }
 
-    /** Waits for the result, at most this many seconds. */
+    /** Waits up to the given number of seconds for the result. */
     public Result await(long seconds) throws InterruptedException {
         long left = TimeUnit.SECONDS.toNanos(seconds);
         lock.lockInterruptibly();
@@ -76,8 +76,8 @@ public final class Growth {
     }
 
     /**
-     * True if the first volume is made and the others wait for servers that may still connect. Other requests must not wait for
-     * this growth.
+     * Returns whether the first volume has been created and the rest are deferred for servers that may still connect.
+     * Other requests must not wait for such a growth.
      */
     public boolean isWaitingForServers() {
         return waitingForServers;
@@ -87,7 +87,7 @@ public final class Growth {
         waitingForServers = waiting;
     }
 
-    /** Cancels the volumes that are not being made yet. */
+    /** Cancels the volumes whose creation has not started. */
     void cancel() {
         cancelled = true;
     }

@@ -15,24 +15,27 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Plans volumes before they are needed: as many writable volumes as a client last asked for; one with room on every rack (in
- * every data center, if copies go to other racks anyway); and, for layouts with several volumes, not all of them on the same
- * server, so that writes continue while it is down. Pure. Source: docs/protocol/master.md, Volume growth; the last rule is ours.
+ * Plans volumes ahead of demand. A layout should have as many writable volumes as a client last requested, and one with
+ * free space on every rack (or in every data center, if replicas span racks anyway). A layout with several volumes
+ * should not have all of them on the same server, so that writes continue while it is down. Stateless. Source:
+ * docs/protocol/master.md, Volume growth; the last rule is ours.
  */
 final class GrowthPlan {
-    /** Number of volumes to make where there is one too few. */
+    /** Number of volumes to create when a layout is running low. */
     private static final int A_FEW = 2;
-    /** A step is made only if there is room for so many like it. */
+    /** A step is only taken if the free slots could hold it this many times. */
     private static final int LEFT_FREE = 2;
 
-    /** Volumes to make with the same constraints. */
+    /** A group of volumes to create with the same constraints. */
     record Step(PlacementConstraints constraints, int volumes) {}
 
     private GrowthPlan() {}
 
     /**
+     * Plans the growth of one layout.
+     *
      * @param candidates the servers with disks of the layout's type
-     * @param random used only to check that a placement exists, so it does not change the plan
+     * @param random only used to check that a placement exists, so it does not affect the plan
      */
     static List<Step> steps(LayoutCapacity layout, List<CandidateNode> candidates, GrowthSettings settings, RandomGenerator random) {
         List<Step> steps = new ArrayList<>();
@@ -58,7 +61,9 @@ final class GrowthPlan {
         return steps.isEmpty() ? stepsForCriticalServers(layout, candidates, random) : leavingRoom(steps, candidates);
     }
 
-    /** The steps without those that take more than half of the room: that is reserved for layouts with waiting clients. */
+    /**
+     * Drops steps that would use more than half of the free slots, which are reserved for layouts with waiting clients.
+     */
     private static List<Step> leavingRoom(List<Step> steps, List<CandidateNode> candidates) {
         long free = free(candidates);
         return steps.stream()
@@ -71,8 +76,9 @@ final class GrowthPlan {
     }
 
     /**
-     * Plans one volume without each critical server, so that writes continue while that server is down. Layouts with a single
-     * volume are left as they are, because thousands of small collections would take twice the slots.
+     * Plans, for each critical server, one volume that avoids it, so that writes continue while that server is down.
+     * Single-volume layouts are skipped, because thousands of small collections would otherwise use twice as many
+     * slots.
      */
     static List<Step> stepsForCriticalServers(LayoutCapacity layout, List<CandidateNode> candidates, RandomGenerator random) {
         if (layout.writable() < 2) return List.of();
@@ -82,7 +88,7 @@ final class GrowthPlan {
                 .map(constraints -> new Step(constraints, 1)).toList(), candidates);
     }
 
-    /** The number of writable volumes that are missing, or will be soon, at the number that was asked for. */
+    /** Returns how many writable volumes the layout lacks, or soon will, relative to the requested number. */
     private static int missing(LayoutCapacity layout, double threshold) {
         int wanted = layout.requested();
         if (wanted > layout.writable()) return wanted - layout.writable();

@@ -3,35 +3,35 @@ package dev.kelpfs.master.growth;
 import java.time.Duration;
 
 /**
- * Decides when the topology is complete enough to say that volumes are missing. Pure.
+ * Decides when the topology is complete enough to conclude that volumes are missing. Immutable.
  *
- * @param returnWait how long after its start a leader waits for servers that were up before
- * @param adoptionWait how long a cluster that takes over volumes from another one waits after the last new server
- * @param startupWait servers that are started together connect within this time of each other
+ * @param returnWait how long a new leader waits for servers that were previously up
+ * @param adoptionWait how long a cluster that is adopting another's volumes waits after the last new server
+ * @param startupWait the window within which servers that were started together connect
  */
 public record GrowthReadiness(Duration returnWait, Duration adoptionWait, Duration startupWait) {
     public static final GrowthReadiness DEFAULT =
             new GrowthReadiness(Duration.ofSeconds(2), Duration.ofSeconds(15), Duration.ofSeconds(1));
 
     /**
-     * The current state.
+     * The inputs to the decision.
      *
      * @param leaderAge how long this master has been the leader
-     * @param missingServers number of servers that the registry lists as up and that are not connected
-     * @param adopting true if the cluster is new and servers bring volumes that it never made
-     * @param sinceLastServer time since the last new server connected
+     * @param missingServers the number of servers that the registry lists as up but are not connected
+     * @param adopting whether the cluster is new and servers are reporting volumes that it did not create
+     * @param sinceLastServer the time since the last new server connected
      */
     public record Facts(Duration leaderAge, int missingServers, boolean adopting, Duration sinceLastServer) {}
 
-    /** How long to wait before the next check; zero if volumes may be made now. */
+    /** Returns the time until the next check, or zero if volumes may be created now. */
     public Duration untilReady(Facts facts) {
         if (facts.adopting) return remaining(adoptionWait, facts.sinceLastServer);
         return facts.missingServers > 0 ? remaining(returnWait, facts.leaderAge) : Duration.ZERO;
     }
 
     /**
-     * How long volumes that no client waits for are held back, so that they are also spread over servers that still connect;
-     * zero if they may be made now.
+     * Returns how long to defer volumes that no client is waiting for, so that they also spread to servers that are
+     * still connecting, or zero if they may be created now.
      */
     Duration untilServersSettled(Facts facts) {
         return remaining(startupWait, facts.sinceLastServer);

@@ -6,11 +6,11 @@ import dev.kelpfs.master.topology.LayoutKey;
 /**
  * A request for new volumes.
  *
- * @param constraints where the volumes go; its replication equals that of the key
- * @param volumes number of volumes, each counted once; 0 for the configured number
- * @param preallocateBytes disk space that servers reserve for each volume; 0 for none
- * @param memoryMapMaxSizeMib passed on to volume servers; 0 for none
- * @param evenIfWritable true to make the volumes even if there are writable ones with room
+ * @param constraints the placement constraints, with the same replication as the key
+ * @param volumes the number of logical volumes, or 0 for the configured number
+ * @param preallocateBytes the disk space to preallocate for each volume, or 0 for none
+ * @param memoryMapMaxSizeMib passed through to volume servers; 0 for none
+ * @param evenIfWritable whether to create the volumes even if writable ones have free space
  */
 public record GrowthRequest(
         LayoutKey key, PlacementConstraints constraints, int volumes, long preallocateBytes, int memoryMapMaxSizeMib,

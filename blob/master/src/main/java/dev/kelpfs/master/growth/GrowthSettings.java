@@ -1,21 +1,21 @@
 package dev.kelpfs.master.growth;
 
 /**
- * The settings of volume growth.
+ * Volume growth settings.
  *
- * @param copy1 number of volumes for one growth of a layout with one copy
- * @param copy2 the same for two copies
- * @param copy3 the same for three copies
- * @param copyOther the same for more copies
- * @param threshold share of the size limit from which a volume is crowded, so that new ones are made
- * @param disabled volumes are made only on explicit requests
- * @param replicationIsMinimum a volume with more copies than asked for stays writable
+ * @param copy1 the number of volumes per growth for layouts with one replica
+ * @param copy2 the number for two replicas
+ * @param copy3 the number for three replicas
+ * @param copyOther the number for more replicas
+ * @param threshold the fraction of the size limit at which a volume is crowded, which triggers growth
+ * @param disabled whether volumes are only created on explicit request
+ * @param replicationIsMinimum whether an over-replicated volume stays writable
  */
 public record GrowthSettings(
         int copy1, int copy2, int copy3, int copyOther, double threshold, boolean disabled, boolean replicationIsMinimum) {
     public static final GrowthSettings DEFAULT = new GrowthSettings(7, 6, 3, 1, 0.9, false, false);
 
-    /** The most volumes of one growth; larger numbers are taken for a mistake. */
+    /** Maximum number of volumes per growth; larger values are assumed to be a mistake. */
     public static final int MAX_VOLUMES = 1000;
 
     public GrowthSettings {
@@ -28,7 +28,7 @@ public record GrowthSettings(
         }
     }
 
-    /** The number of volumes that one growth makes for layouts with so many copies. */
+    /** Returns the number of volumes that one growth creates for the given replica count. */
     public int volumesFor(int copies) {
         return switch (copies) {
             case 1 -> copy1;

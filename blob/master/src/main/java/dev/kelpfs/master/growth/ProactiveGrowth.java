@@ -24,26 +24,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes volumes before they are needed. It checks all layouts every few minutes, and soon after a server connects. Safe for all
- * threads.
+ * Creates volumes ahead of demand. Checks all layouts every few minutes, and shortly after a server connects.
+ * Thread-safe.
  */
 public final class ProactiveGrowth implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ProactiveGrowth.class);
-    /** The first check comes soon after the start, when servers had time to connect. */
+    /** Delay before the first check, which gives servers time to connect. */
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(15);
     private static final int PAUSE_SECONDS = 5 * 60;
-    /** A random part of the pause, so that masters that were started together do not check at the same time. */
+    /** Maximum jitter, so that masters that were started together do not check at the same time. */
     private static final int RANDOM_SECONDS = 30;
-    /** Wait after a server connected, so that others that were started with it are connected too. */
+    /** Delay after a server connects, so that others started with it can connect too. */
     private static final Duration SETTLE_TIME = Duration.ofSeconds(1);
     /**
-     * After a server connected, the wait is extended by so many times the duration of the last check. A check of millions of
-     * volumes delays heartbeats, so it must not run all the time while servers keep connecting.
+     * The delay after a server connects is extended by this multiple of the last check's duration. Checking millions of
+     * volumes delays heartbeats, so it must not run continuously while servers keep connecting.
      */
     private static final int PAUSE_PER_CHECK = 20;
     /**
-     * The most layouts that grow proactively at the same time. It is below the limit of all growths, so that requests of clients
-     * find room.
+     * Maximum number of layouts that grow proactively at a time. It is below the overall growth limit, leaving capacity
+     * for client requests.
      */
     private static final int MAX_LAYOUTS = 16;
     private static final int GROWTH_SECONDS = 60;
@@ -60,21 +60,23 @@ public final class ProactiveGrowth implements AutoCloseable {
     private final Supplier<Duration> pause;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition checkSignal;
-    /** True if a check is due before the pause is over. Guarded by the lock. */
+    /** True if a check was requested ahead of schedule. */
     @GuardedBy("lock")
     private boolean checkRequested;
-    /** Duration of the last check of all layouts. Used only by the worker. */
+    /** Duration of the last check of all layouts. Confined to the worker thread. */
     private long checkNanos;
-    /** True if the last check of all that layouts may lack found volumes that were still being made. */
+    /** True if the last full check found volumes that were still being created. */
     private volatile boolean fullCheckUnfinished;
     private final Thread worker = Thread.ofVirtual().name("kelp-master-growth").unstarted(this::work);
 
     /**
-     * @param preallocateBytes disk space that servers reserve for each volume; 0 for none
-     * @param random safe for all threads
-     * @param threads may hold many blocked tasks
-     * @param absentCollections returns the collections that have volumes on servers which are not connected
-     * @param pause returns the time before the first check and between checks
+     * Creates the task.
+     *
+     * @param preallocateBytes the disk space to preallocate for each volume, or 0 for none
+     * @param random must be thread-safe
+     * @param threads must tolerate many blocked tasks
+     * @param absentCollections supplies the collections with volumes on disconnected servers
+     * @param interval supplies the delay before each check, including the first
      */
     public ProactiveGrowth(
             GrowthSettings settings, LiveTopology topology, VolumeGrower grower, BooleanSupplier isLeader, long preallocateBytes,
@@ -93,7 +95,11 @@ public final class ProactiveGrowth implements AutoCloseable {
         this.checkSignal = ticker.newCondition(lock);
     }
 
-    /** About five minutes, but less for the first check. For one thread. @param random safe for all threads */
+    /**
+     * Returns an interval of about five minutes, shorter for the first check. The supplier is not thread-safe.
+     *
+     * @param random must be thread-safe
+     */
     public static Supplier<Duration> defaultInterval(RandomGenerator random) {
         return new Supplier<>() {
             private boolean first = true;
@@ -112,8 +118,8 @@ public final class ProactiveGrowth implements AutoCloseable {
     }
 
     /**
-     * Schedules a check after a server connected, which may take volumes of layouts that depend on other servers. Never waits
-     * long.
+     * Schedules a check after a server connects, since it may host volumes for layouts that depend on other servers.
+     * Never blocks for long.
      */
     public void serverJoined() {
         checkSoon();
@@ -129,7 +135,11 @@ public final class ProactiveGrowth implements AutoCloseable {
         }
     }
 
-    /** Waits until the next regular check is due, or until soon after a server connected. @return true if a server connected */
+    /**
+     * Waits until the next scheduled check, or until shortly after a server connects.
+     *
+     * @return true if a server connected
+     */
     private boolean awaitCheck(long dueNanos) throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -170,10 +180,10 @@ public final class ProactiveGrowth implements AutoCloseable {
     }
 
     /**
-     * Checks all layouts once, and waits until the growths that it began have ended.
+     * Checks all layouts once and waits for the resulting growths to finish.
      *
-     * @param early true if a server connected. Then only layouts that depend on a single server grow, and only those without
-     *     missing servers, which may just be late
+     * @param early whether a server connection triggered the check. If so, only layouts that depend on a single server
+     *     grow, and only if none of their servers is missing, since those may just be late
      */
     private void check(boolean early) throws InterruptedException {
         Semaphore permits = new Semaphore(MAX_LAYOUTS);
@@ -208,7 +218,11 @@ public final class ProactiveGrowth implements AutoCloseable {
         }
     }
 
-    /** Makes what a layout lacks. @param layout as it was at the begin of the check, which may be a while ago */
+    /**
+     * Creates the volumes that a layout lacks.
+     *
+     * @param layout the layout as of the start of the check, which may be stale
+     */
     private void grow(LayoutCapacity layout, boolean early) throws InterruptedException {
         for (GrowthPlan.Step planned : plan(layout, early)) {
             Optional<LayoutCapacity> now = grower.isGrowing(layout.key()) ? Optional.empty() : topology.settledCapacity(layout.key());
@@ -217,7 +231,7 @@ public final class ProactiveGrowth implements AutoCloseable {
                 checkSoon();
                 return;
             }
-            // A client, or an earlier step, may have made these volumes since.
+            // A client or an earlier step may have created these volumes in the meantime.
             Optional<GrowthPlan.Step> step = plan(now.get(), early).stream()
                     .filter(other -> other.constraints().equals(planned.constraints())).findFirst();
             if (step.isEmpty()) continue;

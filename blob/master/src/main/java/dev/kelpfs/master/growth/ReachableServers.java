@@ -16,11 +16,11 @@ import java.util.concurrent.Future;
 import java.util.random.RandomGenerator;
 
 /**
- * Reserves slots for new volumes on servers that respond, so that no volume id is spent on an unreachable one. Safe for all
- * threads.
+ * Reserves slots for new volumes on responsive servers, so that no volume id is wasted on an unreachable one.
+ * Thread-safe.
  */
 final class ReachableServers {
-    /** The most further placements after some of the chosen servers did not respond. */
+    /** Maximum number of placement retries after chosen servers failed to respond. */
     private static final int MAX_MORE_CHOICES = 4;
 
     private final LiveTopology topology;
@@ -29,7 +29,11 @@ final class ReachableServers {
     private final RandomGenerator random;
     private final ExecutorService threads;
 
-    /** @param random safe for all threads */
+    /**
+     * Creates an instance.
+     *
+     * @param random must be thread-safe
+     */
     ReachableServers(LiveTopology topology, ReplicatedVolumeCreation volumeCreation, RandomGenerator random, ExecutorService threads) {
         this.topology = topology;
         this.volumeCreation = volumeCreation;
@@ -39,13 +43,13 @@ final class ReachableServers {
     }
 
     /**
-     * The servers that were found.
+     * The result of a reservation.
      *
-     * @param placements the servers for each volume. A slot is reserved on each server, and the caller releases it
-     * @param end the result of the last placement: a failure if there are fewer than requested
+     * @param placements the servers for each volume; each has a reserved slot that the caller must release
+     * @param end the last placement result, which is a failure if there are fewer placements than requested
      */
     record Placement(List<List<CandidateNode>> placements, PlacementResult end) {
-        /** Why there are fewer placements than requested; empty if there are not. */
+        /** Returns the reason for a shortfall, or the empty string if there is none. */
         String reason() {
             return switch (end) {
                 case PlacementResult.Impossible(var reason) -> reason;
@@ -56,7 +60,7 @@ final class ReachableServers {
         }
     }
 
-    /** Chooses servers for so many volumes, or for as many as possible. */
+    /** Chooses servers for up to the given number of volumes. */
     Placement reserve(GrowthRequest request, int volumes) throws InterruptedException {
         List<List<CandidateNode>> placements = new ArrayList<>();
         Map<String, String> avoided = new LinkedHashMap<>();
@@ -76,7 +80,7 @@ final class ReachableServers {
     /**
      * Adds placements until there are enough.
      *
-     * @param volumes at least 1
+     * @param volumes the target number, at least 1
      * @return the last result, which is a failure if there are too few placements
      */
     private PlacementResult choose(GrowthRequest request, int volumes, Map<String, String> avoided, List<List<CandidateNode>> placements) {
@@ -89,18 +93,20 @@ final class ReachableServers {
         }
     }
 
-    /** Marks the candidate as unresponsive if it did not respond to this request, or failed another one a moment ago. */
+    /**
+     * Marks the candidate as unresponsive if it did not respond during this request, or recently failed another one.
+     */
     private CandidateNode withFailure(CandidateNode candidate, Map<String, String> avoided) {
         if (candidate.availableSlots() <= 0) return candidate;
         Optional<String> failure = Optional.ofNullable(avoided.get(candidate.nodeId())).or(() -> backoff.reason(candidate.nodeId()));
         if (failure.isEmpty()) return candidate;
-        // Remembered, because the back-off may end before this request does.
+        // Record it, because the backoff may expire before this request ends.
         avoided.put(candidate.nodeId(), failure.get());
         return new CandidateNode(candidate.nodeId(), candidate.dataCenter(), candidate.rack(), candidate.host(), candidate.freeSlots(),
                 new UnavailabilityReason.Unresponsive(failure.get()));
     }
 
-    /** The servers that do not respond, with the reasons. */
+    /** Probes the chosen servers and returns the unresponsive ones, with reasons. */
     private Map<String, String> unresponsive(List<List<CandidateNode>> placements) throws InterruptedException {
         Map<String, Future<String>> asked = new LinkedHashMap<>();
         for (List<CandidateNode> servers : placements) {
@@ -116,7 +122,11 @@ final class ReachableServers {
         return unresponsive;
     }
 
-    /** @return the failure that the task returned or threw; empty if there was none */
+    /**
+     * Waits for a task.
+     *
+     * @return the failure that it returned or threw, or the empty string on success
+     */
     static String outcome(Future<String> task) throws InterruptedException {
         try {
             return task.get();

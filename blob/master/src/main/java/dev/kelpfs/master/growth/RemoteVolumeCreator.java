@@ -11,9 +11,9 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Makes and removes volumes on servers over gRPC. */
+/** Creates and deletes volumes on servers over gRPC. */
 public final class RemoteVolumeCreator implements VolumeCreator {
-    /** Making an empty volume takes milliseconds; preallocating a large one takes longer. */
+    /** Creating an empty volume takes milliseconds; preallocating a large one takes longer. */
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final Duration REACH_DEADLINE = Duration.ofSeconds(1);
     private static final Duration PREALLOCATING_DEADLINE = Duration.ofSeconds(60);
@@ -36,7 +36,7 @@ public final class RemoteVolumeCreator implements VolumeCreator {
         try {
             ping(server);
         } catch (IOException failed) {
-            // The timeout may come from a pause of this master, so the server gets a second attempt.
+            // The timeout may have been caused by a pause on this master, so try once more.
             if (Status.fromThrowable(failed.getCause()).getCode() != Status.Code.DEADLINE_EXCEEDED) throw failed;
             ping(server);
         }
@@ -46,7 +46,7 @@ public final class RemoteVolumeCreator implements VolumeCreator {
         try {
             servers.call(server, REACH_DEADLINE, "is not responding", stub -> stub.ping(PingRequest.getDefaultInstance()));
         } catch (IOException failed) {
-            // A server that does not know ping responds all the same.
+            // A server that does not support ping has still responded.
             boolean answered = failed.getCause() instanceof StatusRuntimeException refused
                     && refused.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
             if (!answered) throw failed;

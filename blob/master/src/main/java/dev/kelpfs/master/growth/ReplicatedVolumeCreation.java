@@ -18,13 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes one volume with a copy on each of its servers. If one copy cannot be made, the others are removed, and the volume id is
- * not used again. Safe for all threads.
+ * Creates one volume with a replica on each of its servers. If any replica cannot be created, the others are rolled
+ * back and the volume id is never reused. Thread-safe.
  */
 public final class ReplicatedVolumeCreation {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedVolumeCreation.class);
     private static final int MAX_PER_SERVER = 4;
-    /** The record version that servers are asked to write. */
+    /** The record version that servers are instructed to write. */
     private static final int RECORD_VERSION = 3;
 
     private final LiveTopology topology;
@@ -33,12 +33,14 @@ public final class ReplicatedVolumeCreation {
     private final ServerBackoff backoff;
     private final Runnable onSuccess;
     private final Runnable onFailure;
-    /** Limits concurrent calls for each server, so that a server that hangs delays only a few volumes. */
+    /** Limits concurrent calls per server, so that a hung server delays only a few volumes. */
     private final Map<String, Semaphore> permitsByServer = new ConcurrentHashMap<>();
 
     /**
-     * @param onSuccess called for every volume made
-     * @param onFailure called for every volume that could not be made
+     * Creates an instance.
+     *
+     * @param onSuccess called for every volume created
+     * @param onFailure called for every volume that could not be created
      */
     public ReplicatedVolumeCreation(LiveTopology topology, VolumeCreator creator, Ticker ticker, Runnable onSuccess, Runnable onFailure) {
         this.topology = topology;
@@ -53,7 +55,11 @@ public final class ReplicatedVolumeCreation {
         return backoff;
     }
 
-    /** @return the reason of a failure; empty if the volume was made and added to the topology */
+    /**
+     * Creates a volume and adds it to the topology.
+     *
+     * @return the failure reason, or the empty string on success
+     */
     String create(VolumeId id, List<String> nodeIds, GrowthRequest request) throws InterruptedException {
         List<NodeLocation> created = new ArrayList<>();
         for (String nodeId : nodeIds) {
@@ -72,7 +78,11 @@ public final class ReplicatedVolumeCreation {
         return "";
     }
 
-    /** Checks that a server responds before a volume id is used for it. @return the reason of a failure; empty if it responds */
+    /**
+     * Checks that a server responds before a volume id is spent on it.
+     *
+     * @return the failure reason, or the empty string if it responds
+     */
     String checkReachable(String nodeId) {
         Optional<NodeLocation> location = topology.location(nodeId);
         if (location.isEmpty()) return nodeId + " disconnected";
@@ -88,7 +98,8 @@ public final class ReplicatedVolumeCreation {
     }
 
     private String createOn(NodeLocation server, VolumeId id, GrowthRequest request) throws InterruptedException {
-        // The server may have failed since it was chosen. Then this call need not wait for the same timeout.
+        // The server may have failed since it was chosen, in which case there is no point in waiting for the same
+        // timeout.
         Optional<String> failure = backoff.reason(server.nodeId());
         if (failure.isPresent()) return failure.get();
         Semaphore permits = permitsByServer.computeIfAbsent(server.nodeId(), _ -> new Semaphore(MAX_PER_SERVER));

@@ -8,20 +8,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Excludes servers that failed to make a volume: for one second after the first failure, for twice as long after each further
- * one, up to a minute. A success ends it. Calls that fail together count once: a growth makes several volumes at a time, and a
- * server that was held up for some seconds must not be excluded for a minute. Safe for all threads.
+ * Excludes servers that failed to create a volume, with exponential backoff from one second up to a minute. A success
+ * resets it. Concurrent failures count once: a growth creates several volumes at a time, and a server that stalled for
+ * a few seconds must not be excluded for a minute. Thread-safe.
  */
 final class ServerBackoff {
     private static final Duration FIRST = Duration.ofSeconds(1);
     private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
-    /** The most failures that are remembered; beyond that all are forgotten. */
+    /** Maximum number of tracked failures; beyond this, all are cleared. */
     private static final int MAX_SERVERS = 10_000;
 
     private record Failure(long sinceNanos, Duration pause, String reason) {}
 
     private final Ticker ticker;
-    /** Guarded by this. */
     @GuardedBy("this")
     private final Map<String, Failure> failures = new HashMap<>();
 
@@ -29,7 +28,11 @@ final class ServerBackoff {
         this.ticker = ticker;
     }
 
-    /** @param begunNanos when the call began that failed */
+    /**
+     * Records a failure.
+     *
+     * @param startNanos the start time of the failed call
+     */
     synchronized void failed(String nodeId, long begunNanos, String reason) {
         Failure before = failures.get(nodeId);
         if (before != null && begunNanos - before.sinceNanos < 0) return;
@@ -42,7 +45,7 @@ final class ServerBackoff {
         failures.remove(nodeId);
     }
 
-    /** The reason of its last failure, while the server is excluded. */
+    /** Returns the reason for the server's last failure while it is excluded, and empty otherwise. */
     synchronized Optional<String> reason(String nodeId) {
         Failure failure = failures.get(nodeId);
         if (failure == null || ticker.since(failure.sinceNanos).compareTo(failure.pause) >= 0) return Optional.empty();

@@ -5,14 +5,23 @@ import dev.kelpfs.master.topology.NodeLocation;
 import dev.kelpfs.wire.volume.AllocateVolumeRequest;
 import java.io.IOException;
 
-/** Makes and removes volumes on servers. Calls block, but not for long. Safe for all threads. */
+/** Creates and deletes volumes on servers. Calls block, but only briefly. Thread-safe. */
 public interface VolumeCreator {
-    /** @throws IOException if the server could not be reached in time or refused; the message says which and why */
+    /**
+     * Creates a volume on a server.
+     *
+     * @throws IOException if the server was unreachable or rejected the request; the message names the server and the
+     *     cause
+     */
     void create(NodeLocation server, AllocateVolumeRequest request) throws IOException;
 
-    /** Checks that a server responds. @throws IOException if it does not respond in time; the message says which server and why */
+    /**
+     * Checks that a server responds.
+     *
+     * @throws IOException if it does not respond in time; the message names the server and the cause
+     */
     void checkReachable(NodeLocation server) throws IOException;
 
-    /** Removes a volume that was made and is still empty. */
+    /** Deletes a newly created volume that is still empty. */
     void remove(NodeLocation server, VolumeId volume) throws IOException;
 }

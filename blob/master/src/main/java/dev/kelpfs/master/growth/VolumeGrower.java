@@ -27,15 +27,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes new volumes. Growths of different layouts run in parallel, each on its own thread; equal requests share one growth. Safe
- * for all threads.
+ * Creates new volumes. Growths of different layouts run in parallel, each on a separate thread, and identical requests
+ * share one growth. Thread-safe.
  */
 public final class VolumeGrower {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeGrower.class);
     private static final int MAX_GROWTHS = 64;
-    /** The most volumes that are made at the same time, over all growths. */
+    /** Maximum number of volumes created concurrently across all growths. */
     private static final int MAX_AT_ONCE = 64;
-    /** The most attempts with other servers after some failed. */
+    /** Maximum number of rounds when retrying on other servers after failures. */
     private static final int MAX_ROUNDS = 4;
     private static final String COLLECTION_DELETED = "its collection was deleted in the meantime";
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(10);
@@ -53,21 +53,23 @@ public final class VolumeGrower {
     private final ExecutorService threads;
     private final Semaphore creationPermits = new Semaphore(MAX_AT_ONCE);
 
-    /** When the last growth of a layout that made no volumes ended. */
+    /** Per layout, the end time of the last growth that created no volumes. */
     private final Map<LayoutKey, Long> lastFailures = new ConcurrentHashMap<>();
 
-    /** Growths that have not ended. Guarded by itself. */
+    /** Growths in progress. */
     @GuardedBy("running")
     private final List<Growth> running = new ArrayList<>();
 
-    /** Collections that are being deleted, once for each deletion. Guarded by {@link #running}. */
+    /** Collections that are being deleted, with one entry per deletion. */
     @GuardedBy("running")
     private final List<String> beingDeleted = new ArrayList<>();
 
     /**
-     * @param facts returns what is known now about missing servers
-     * @param random safe for all threads
-     * @param threads may hold many blocked tasks
+     * Creates a grower.
+     *
+     * @param facts supplies the current information about missing servers
+     * @param random must be thread-safe
+     * @param threads must tolerate many blocked tasks
      */
     public VolumeGrower(
             GrowthSettings settings, LiveTopology topology, VolumeIds ids, ReplicatedVolumeCreation volumeCreation,
@@ -83,17 +85,20 @@ public final class VolumeGrower {
         this.threads = threads;
     }
 
-    /** True if volumes are made only on explicit requests. */
+    /** Returns whether volumes are only created on explicit request. */
     public boolean isDisabled() {
         return settings.disabled();
     }
 
-    /** How long to wait until the topology is complete enough to decide that volumes are missing; zero if it is. */
+    /**
+     * Returns the time until the topology is complete enough to conclude that volumes are missing, or zero if it
+     * already is.
+     */
     Duration untilReady() {
         return expectedServers.untilReady();
     }
 
-    /** True if a growth of the layout has not ended. */
+    /** Returns whether a growth of the layout is in progress. */
     boolean isGrowing(LayoutKey key) {
         synchronized (running) {
             return running.stream().anyMatch(growth -> growth.request().key().equals(key));
@@ -101,7 +106,7 @@ public final class VolumeGrower {
     }
 
     /**
-     * Finds a growth under way that may help the request: one with the same constraints if possible, else one of the same
+     * Finds a growth in progress that may satisfy the request, preferring the same constraints over just the same
      * layout.
      */
     public Optional<Growth> findRunning(GrowthRequest request) {
@@ -112,7 +117,7 @@ public final class VolumeGrower {
         }
     }
 
-    /** Begins a growth, or joins one with the same request. Explicit requests are never shared. */
+    /** Starts a growth, or joins one with an identical request. Explicit requests are never shared. */
     public Growth grow(GrowthRequest request) {
         Growth growth = new Growth(request, ticker);
         synchronized (running) {
@@ -132,7 +137,7 @@ public final class VolumeGrower {
         return growth;
     }
 
-    /** Begins a growth that no client waits for, unless the layout is gone or its collection is being deleted. */
+    /** Starts a growth that no client is waiting for, unless the layout is gone or its collection is being deleted. */
     Growth growProactively(GrowthRequest request) {
         synchronized (running) {
             boolean isNeeded = topology.hasVolumes(request.key()) && !beingDeleted.contains(request.key().collection().text());
@@ -141,10 +146,11 @@ public final class VolumeGrower {
     }
 
     /**
-     * Cancels all growths of a collection and waits until no volumes of it are being made. For callers that delete the
-     * collection and then call {@link #deletionEnded}. New requests of clients still make volumes; proactive growth does not.
+     * Cancels all growths of a collection and waits until none of its volumes is being created. The caller then deletes
+     * the collection and calls {@link #deletionEnded}. Until then, proactive growth is suppressed, but new client
+     * requests still create volumes.
      *
-     * @return false if a volume is still being made after this many seconds
+     * @return false if a volume is still being created after the given number of seconds
      */
     public boolean cancelGrowth(String collection, long seconds) throws InterruptedException {
         List<Growth> cancelled;
@@ -154,29 +160,32 @@ public final class VolumeGrower {
         }
         cancelled.forEach(Growth::cancel);
         topology.changeSignal().advance();
-        // The growths end in parallel, so this takes as long as the slowest one.
+        // The growths finish in parallel, so this takes as long as the slowest one.
         for (Growth growth : cancelled) {
             if (growth.await(seconds) instanceof Growth.Result.Running) return false;
         }
         return true;
     }
 
-    /** Ends what {@link #cancelGrowth} began, whether the deletion succeeded or not. */
+    /** Lifts the suppression started by {@link #cancelGrowth}, whether or not the deletion succeeded. */
     public void deletionEnded(String collection) {
         synchronized (running) {
             beingDeleted.remove(collection);
         }
     }
 
-    /** Begins a growth if all writable volumes of the layout are crowded. Call this after assigning from a crowded volume. */
+    /**
+     * Starts a growth if all of the layout's writable volumes are crowded. Call this after assigning from a crowded
+     * volume.
+     */
     public void growIfCrowded(GrowthRequest request) {
         if (settings.disabled() || hasRoom(request) || failedRecently(request.key())) return;
         grow(request);
     }
 
     /**
-     * Makes the other volumes of a layout that began with one, if there are slots to spare. Call this after assigning from a volume that
-     * is in use.
+     * Creates the remaining volumes of a layout that started with one, if there are slots to spare. Call this after
+     * assigning from a volume that is in use.
      */
     public void growIfSmall(GrowthRequest request) {
         LayoutKey key = request.key();
@@ -190,23 +199,26 @@ public final class VolumeGrower {
         }
     }
 
-    /** Small collections are many, and would take all slots. The default one without a time to live is the only one of many clusters. */
+    /**
+     * Returns whether a layout starts with a single volume, so that many small collections do not use up all slots. The
+     * default collection without a TTL is exempt, because many clusters have no other.
+     */
     private static boolean beginsWithOne(LayoutKey key) {
         return !key.collection().equals(CollectionName.DEFAULT) || !key.ttl().isNone();
     }
 
-    /** True if a growth of the layout failed a moment ago. It would fail again, and there still is some room. */
+    /** Returns whether a growth of the layout failed recently. It would fail again, and some space is still left. */
     private boolean failedRecently(LayoutKey key) {
         Long since = lastFailures.get(key);
         return since != null && ticker.nanos() - since < RETRY_PAUSE.toNanos();
     }
 
-    /** Ends the back-off of a server that has just connected. */
+    /** Resets the backoff of a server that has just connected. */
     public void resetBackoff(String nodeId) {
         backoff.succeeded(nodeId);
     }
 
-    /** True if a volume that fits the constraints is not crowded, so that no growth is needed. */
+    /** Returns whether an uncrowded volume satisfies the constraints, so that no growth is needed. */
     private boolean hasRoom(GrowthRequest request) {
         return topology.writable(request.key()).hasRoom(request.constraints());
     }
@@ -264,7 +276,7 @@ public final class VolumeGrower {
         GrowthRequest request = growth.request();
         if (request.volumes() == 0 && beginsWithOne(request.key()) && !topology.hasVolumes(request.key())) return create(growth, 1);
         int most = request.volumes() > 0 ? request.volumes() : settings.volumesFor(request.key().replication().copies());
-        // Servers that are started together connect one after another. The first one must not get all volumes.
+        // Servers that are started together connect one after another, and the first must not get all the volumes.
         boolean inTwoSteps = most > 1 && !request.evenIfWritable() && expectedServers.hasRecentConnections() && mayWaitForServers();
         if (!inTwoSteps) return create(growth, count(request));
         Growth.Result first = create(growth, 1);
@@ -283,8 +295,8 @@ public final class VolumeGrower {
     }
 
     /**
-     * The number that was asked for; else the configured one, or a third of what there is room for: a small cluster would give all its
-     * volumes to the first collection otherwise, and none to the next.
+     * Returns the requested number of volumes, or else the configured number capped at a third of the free capacity.
+     * Without the cap, a small cluster would give all its slots to the first collection.
      */
     private int count(GrowthRequest request) {
         if (request.volumes() > 0) return request.volumes();
@@ -297,7 +309,7 @@ public final class VolumeGrower {
         return free / key.replication().copies() / SHARES_OF_ROOM;
     }
 
-    /** Leaves enough growths for other requests. */
+    /** Returns whether another growth may wait for servers, leaving enough growths for other requests. */
     private boolean mayWaitForServers() {
         synchronized (running) {
             return running.stream().filter(Growth::isWaitingForServers).count() < MAX_GROWTHS / 2;
@@ -312,7 +324,7 @@ public final class VolumeGrower {
         for (int round = 0; round < MAX_ROUNDS && made < count && !growth.isCancelled(); round++) {
             ReachableServers.Placement placement = reachableServers.reserve(request, count - made);
             if (placement.placements().isEmpty()) {
-                // The failure of the last round says more than that no other servers are left.
+                // The previous round's failure is more informative than "no other servers are left".
                 if (made == 0 && shortfall.isEmpty()) return result(placement);
                 break;
             }
@@ -325,7 +337,11 @@ public final class VolumeGrower {
         return new Growth.Result.Grown(made, made * copies, made < count ? shortfall : "");
     }
 
-    /** The result of one round. @param failure why some volumes were not made; empty if all were */
+    /**
+     * The result of one round.
+     *
+     * @param failure the reason that some volumes were not created, or empty if all were
+     */
     private record Round(int made, String failure) {}
 
     private Round createAll(Growth growth, List<List<CandidateNode>> placements) throws NotCommittedException, InterruptedException {
@@ -354,7 +370,11 @@ public final class VolumeGrower {
         return new Round(made, failure);
     }
 
-    /** @return the reason of a failure; empty if there was none */
+    /**
+     * Creates one volume.
+     *
+     * @return the failure reason, or the empty string on success
+     */
     private String createOne(VolumeId id, List<CandidateNode> servers, Growth growth) throws InterruptedException {
         try {
             creationPermits.acquire();
@@ -373,7 +393,7 @@ public final class VolumeGrower {
         return switch (placement.end()) {
             case PlacementResult.Impossible(var reason) -> new Growth.Result.Impossible(reason);
             case PlacementResult.NoSlots(var reason) -> new Growth.Result.NoSlots(reason);
-            // The servers may respond again at any moment, so this is not final.
+            // The servers may recover at any moment, so this failure is retryable.
             case PlacementResult.Unavailable(var reason) -> new Growth.Result.Failed(reason);
             case PlacementResult.Chosen _ -> throw new IllegalArgumentException("the placement succeeded but contains no servers");
         };

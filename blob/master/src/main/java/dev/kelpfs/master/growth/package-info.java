@@ -1,8 +1,8 @@
 /**
- * Decides when new volumes are made and how many, and makes them. The package {@code placement} chooses the servers for them. The
- * rules are pure; {@code VolumeGrower} carries them out. Volumes of different layouts (collection, replication, time to live, disk
- * type) are made in parallel. A server that fails is excluded for a while, so that it neither delays others nor uses up volume ids.
- * Source: docs/protocol/master.md, Volume growth.
+ * Volume growth: decides when to create volumes and how many, and creates them on servers chosen by the
+ * {@code placement} package. The rules are pure functions, which {@code VolumeGrower} executes. Volumes of different
+ * layouts (collection, replication, TTL, disk type) are created in parallel. A failing server is excluded for a while,
+ * so that it neither delays others nor wastes volume ids. Source: docs/protocol/master.md, Volume growth.
  */
 @NullMarked
 package dev.kelpfs.master.growth;

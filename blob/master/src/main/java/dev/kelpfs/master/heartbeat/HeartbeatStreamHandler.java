@@ -14,17 +14,20 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One heartbeat stream. Heartbeats are handled one at a time; another thread may end the stream. */
+/** Handles one heartbeat stream. Heartbeats are processed sequentially, but another thread may close the stream. */
 final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatStreamHandler.class);
     private final HeartbeatStreams streams;
     private final HeartbeatSession session = new HeartbeatSession(this::end, KelpPeerHeader.isCalling());
-    /** Guarded by this, and so is {@link #closed}: different threads send responses and end the stream. */
+    /**
+     * Responses are sent and the stream is closed from different threads, so this field and {@link #closed} are guarded
+     * by {@code this}.
+     */
     @GuardedBy("this")
     private final StreamObserver<HeartbeatResponse> answers;
     @GuardedBy("this")
     private boolean closed;
-    /** Used by the thread that handles heartbeats only. */
+    /** Confined to the thread that handles heartbeats. */
     private String name = "(no heartbeat received)";
 
     HeartbeatStreamHandler(HeartbeatStreams streams, StreamObserver<HeartbeatResponse> answers) {
@@ -40,7 +43,8 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
             return;
         }
         countHeartbeat(heartbeat);
-        // Notes the ids first. By the time a volume becomes writable, no key that it already holds can be assigned again.
+        // Record the ids first, so that by the time a volume becomes writable, none of its existing keys can be
+        // assigned again.
         streams.keys().seen(heartbeat.getMaxFileKey());
         noteVolumeIds(heartbeat);
         HeartbeatOutcome outcome = streams.topology().processHeartbeat(session, heartbeat);
@@ -88,7 +92,7 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
     private void noteVolumeIds(Heartbeat heartbeat) {
         heartbeat.getVolumesList().forEach(volume -> streams.volumeIds().seen(volume.getId()));
         heartbeat.getNewVolumesList().forEach(volume -> streams.volumeIds().seen(volume.getId()));
-        // Includes volumes that a server has stopped serving, because files of them may still be on its disks.
+        // Include volumes that a server has stopped serving, because their files may still be on its disks.
         heartbeat.getDeletedVolumesList().forEach(volume -> streams.volumeIds().seen(volume.getId()));
         heartbeat.getChangedVolumesList().forEach(volume -> streams.volumeIds().seen(volume.getId()));
         heartbeat.getEcShardsList().forEach(shards -> streams.volumeIds().seen(shards.getId()));
@@ -118,7 +122,7 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
         streams.topology().streamEnded(session);
     }
 
-    /** Ends the stream with an error that gives this reason. */
+    /** Closes the stream with an error that carries the given reason. */
     void end(String reason) {
         fail(Status.UNAVAILABLE.withDescription(reason));
     }

@@ -12,7 +12,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 
-/** Opens and closes heartbeat streams. Safe for all threads. */
+/** Opens and closes heartbeat streams. Thread-safe. */
 public final class HeartbeatStreams implements AutoCloseable {
     private final LeadershipStatus leadership;
     private final LiveTopology topology;
@@ -20,7 +20,7 @@ public final class HeartbeatStreams implements AutoCloseable {
     private final VolumeIds volumeIds;
     private final MasterMetrics metrics;
     private final HeartbeatResponse settings;
-    /** In the order of arrival: an order by identity hash would differ between two simulations of one seed. */
+    /** Kept in arrival order, because identity hash order would differ between simulation runs with the same seed. */
     private final Set<HeartbeatStreamHandler> open = new CopyOnWriteArraySet<>();
 
     public HeartbeatStreams(
@@ -31,14 +31,14 @@ public final class HeartbeatStreams implements AutoCloseable {
         this.keys = keys;
         this.volumeIds = volumeIds;
         this.metrics = metrics;
-        // Volume servers read these settings from every response, so every response contains them.
+        // Volume servers read these settings from every response, so every response includes them.
         this.settings = HeartbeatResponse.newBuilder()
                 .setVolumeSizeLimit(volumeSizeLimitBytes)
                 .setPreallocate(preallocate)
                 .build();
     }
 
-    /** Handles a new stream of a volume server. */
+    /** Handles a new stream from a volume server. */
     public StreamObserver<Heartbeat> open(StreamObserver<HeartbeatResponse> answers) {
         // With a cancel handler set, gRPC drops a response to a disconnected server instead of throwing an exception.
         if (answers instanceof ServerCallStreamObserver<HeartbeatResponse> call) call.setOnCancelHandler(() -> { });
@@ -47,7 +47,7 @@ public final class HeartbeatStreams implements AutoCloseable {
         return stream;
     }
 
-    /** Ends all streams, so that volume servers look for the next leader at once. */
+    /** Closes all streams, so that volume servers immediately look for the next leader. */
     @Override
     public void close() {
         open.forEach(stream -> stream.end("this master is shutting down"));

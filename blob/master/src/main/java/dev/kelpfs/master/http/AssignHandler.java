@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Handles {@code /dir/assign}: on the event loop if an id is available at once, else on a thread that may wait. Source:
- * docs/protocol/master.md, Assigning file ids.
+ * Handles {@code /dir/assign}, on the event loop if an id is available immediately, and otherwise on a thread that may
+ * block. Source: docs/protocol/master.md, Assigning file ids.
  */
 final class AssignHandler {
     private static final long MAX_UINT32 = 0xffff_ffffL;
@@ -43,7 +43,7 @@ final class AssignHandler {
         else exchange.offload(request -> render(assigner.assign(options, request::isAbandoned), parameters));
     }
 
-    /** Reads the options of an assignment, which {@code /vol/grow} has, too. */
+    /** Parses the assignment options, which {@code /vol/grow} also accepts. */
     static AssignParameters form(MasterParameters parameters) {
         parameters.requireEffect();
         OptionalLong memoryMap = parameters.number("memoryMapMaxSizeMb");
@@ -69,7 +69,10 @@ final class AssignHandler {
         };
     }
 
-    /** Reports that this master does not lead and has assigned nothing, so that a forwarding master can retry at the next leader. */
+    /**
+     * Returns the response for a master that is not the leader and has assigned nothing, so that a forwarding master
+     * can retry on the next leader.
+     */
     static Response notLeading(MasterParameters parameters) {
         return error(503, "this master may no longer be the leader; try again shortly", parameters)
                 .header("Retry-After", "1").header(HttpForwarder.NOT_LEADER, "1");

@@ -8,13 +8,18 @@ import dev.kelpfs.core.json.JsonText;
 import java.util.List;
 
 /**
- * Renders the response of {@code /cluster/status}: the fields of SeaweedFS, empty ones left out, followed by Kelp's own
- * fields for operators. Source: docs/protocol/master.md, Cluster status.
+ * Renders the {@code /cluster/status} response: the non-empty SeaweedFS fields, followed by Kelp-specific fields for
+ * operators. Source: docs/protocol/master.md, Cluster status.
  */
 final class ClusterStatusJson {
     private ClusterStatusJson() {}
 
-    /** @param waitsFor what keeps this master from taking part in the cluster, or needs a person; empty if nothing does */
+    /**
+     * Renders the status.
+     *
+     * @param waitsFor the reason that this master cannot participate in the cluster or needs operator action, or empty
+     *     if none
+     */
     static String of(LeadershipStatus leadership, String waitsFor) {
         boolean leads = leadership.leads();
         List<MemberProgress> masters = leadership.masters();

@@ -10,7 +10,7 @@ import dev.kelpfs.master.topology.LiveTopology;
 import java.util.List;
 
 /**
- * Handles {@code /collection/info}, which reports the content of a collection as of the last heartbeats, and
+ * Handles {@code /collection/info}, which reports a collection's usage as of the last heartbeats, and
  * {@code /col/delete}. Source: docs/protocol/master.md, Managing volumes over HTTP.
  */
 final class CollectionHandler {
@@ -43,7 +43,10 @@ final class CollectionHandler {
         return MasterResponses.error(503, "collection " + name + " is on " + String.join(", ", absent) + ", none of which is connected; start one of them", parameters).header("Retry-After", "1");
     }
 
-    /** Deletes a collection on all servers. Refuses the default collection: it has no name, so a missing parameter would delete it. */
+    /**
+     * Deletes a collection on all servers. The default collection is rejected: it has no name, so a missing parameter
+     * would otherwise delete it.
+     */
     Response delete(MasterParameters parameters) throws InterruptedException {
         String name = parameters.text("collection");
         if (name.isEmpty()) {

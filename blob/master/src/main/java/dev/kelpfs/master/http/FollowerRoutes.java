@@ -18,22 +18,23 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 
 /**
- * The HTTP routes of a master that does not lead. It answers lookups from the registry and reports its own health and status;
- * all other requests are forwarded to the leader. A volume that is missing in the registry may be new, so such lookups are
- * forwarded, too. Source: docs/protocol/master.md, HTTP routes.
+ * The HTTP routes of a follower. It serves lookups from the registry and reports its own health and status, and
+ * forwards all other requests to the leader. Lookups of volumes that are missing from the registry are also forwarded,
+ * because they may be new. Source: docs/protocol/master.md, HTTP routes.
  */
 public final class FollowerRoutes {
     private final Parts parts;
     private final LookupHandler lookup;
 
     /**
-     * The dependencies of the handlers.
+     * The handlers' dependencies.
      *
-     * @param locate looks up a volume in the registry; must not wait
-     * @param waitsFor what keeps this master from taking part in the cluster, as text for people; empty if nothing does
-     * @param random returns a number from 0 (inclusive) to its argument (exclusive); safe for all threads
+     * @param locate looks up a volume in the registry; must not block
+     * @param waitsFor supplies a user-facing reason that this master cannot participate in the cluster, or the empty
+     *     string if none
+     * @param random returns a number from 0 (inclusive) to its argument (exclusive); must be thread-safe
      * @param api false to serve only status and health
-     * @param scheme the start of volume servers' URLs
+     * @param scheme the scheme of volume server URLs
      */
     public record Parts(
             LeadershipStatus leadership, Function<VolumeId, Optional<LocatedVolume>> locate, HttpForwarder forward,
@@ -47,7 +48,7 @@ public final class FollowerRoutes {
                 parts.access.volumeWrites(), parts.access.volumeReads(), parts.random, parts.scheme);
     }
 
-    /** All routes of a master that does not lead. */
+    /** Returns all routes of a follower. */
     public static Routes of(Parts parts) {
         return parts.access.guarded("master", new FollowerRoutes(parts).routes());
     }
@@ -91,7 +92,7 @@ public final class FollowerRoutes {
     private void lookup(Exchange exchange) {
         Request request = exchange.request();
         MasterParameters parameters = MasterParameters.of(request);
-        // Requests with a form in the body are forwarded. Only people at a shell look up volumes that way.
+        // Requests with a form body are forwarded. Only interactive users look up volumes that way.
         if (request.contentLength() == 0 && lookup.canRespond(parameters)) exchange.respond(lookup.lookup(parameters));
         else parts.forward.forward(exchange);
     }

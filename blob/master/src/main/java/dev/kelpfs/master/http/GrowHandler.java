@@ -11,7 +11,10 @@ import dev.kelpfs.master.placement.CandidateNode;
 import dev.kelpfs.master.topology.LiveTopology;
 import java.util.OptionalLong;
 
-/** Handles {@code /vol/grow}, which creates volumes on request. Source: docs/protocol/master.md, Managing volumes over HTTP. */
+/**
+ * Handles {@code /vol/grow}, which creates volumes on demand. Source: docs/protocol/master.md, Managing volumes over
+ * HTTP.
+ */
 final class GrowHandler {
     private static final int MAX_SECONDS = 120;
 

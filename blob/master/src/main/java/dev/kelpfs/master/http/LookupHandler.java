@@ -17,8 +17,8 @@ import java.util.function.BiFunction;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Handles {@code /dir/lookup} and the redirect of {@code /{fileId}}. Never waits. Source: docs/protocol/master.md, Looking up
- * volumes.
+ * Handles {@code /dir/lookup} and redirects for {@code /{fileId}}. Never blocks. Source: docs/protocol/master.md,
+ * Looking up volumes.
  */
 final class LookupHandler {
     private final BiFunction<VolumeId, String, Found> locate;
@@ -28,9 +28,11 @@ final class LookupHandler {
     private final String scheme;
 
     /**
-     * @param locate locates a volume of the given collection; must not wait
-     * @param random returns a number from 0 (inclusive) to its argument (exclusive); safe for all threads
-     * @param scheme the start of volume servers' URLs: {@code http://} or {@code https://}
+     * Creates the handler.
+     *
+     * @param locate locates a volume in the given collection; must not block
+     * @param random returns a number from 0 (inclusive) to its argument (exclusive); must be thread-safe
+     * @param scheme the scheme of volume server URLs: {@code http://} or {@code https://}
      */
     LookupHandler(
             BiFunction<VolumeId, String, Found> locate, TokenKey writeTokens, TokenKey readTokens, IntUnaryOperator random,
@@ -42,24 +44,24 @@ final class LookupHandler {
         this.random = random;
     }
 
-    /** False if the requested volume is not known here but may be known to another master. */
+    /** Returns false if the requested volume is unknown here but may be known to another master. */
     boolean canRespond(MasterParameters parameters) {
         Optional<VolumeId> id = requestedVolume(parameters);
         return id.isEmpty() || isLocal(id.get(), parameters);
     }
 
-    /** The requested volume; empty if the parameters name no valid one. */
+    /** Returns the requested volume, or empty if the parameters do not name a valid one. */
     static Optional<VolumeId> requestedVolume(MasterParameters parameters) {
         return volumeId(asked(parameters));
     }
 
-    /** Does the same as {@link #canRespond} for {@link #redirect}. */
+    /** Like {@link #canRespond}, but for {@link #redirect}. */
     boolean canRedirect(Request request, MasterParameters parameters) {
         Optional<VolumeId> id = requestedVolume(request);
         return id.isEmpty() || isLocal(id.get(), parameters);
     }
 
-    /** The volume of the file id in the path; empty if there is no valid one. */
+    /** Returns the volume of the file id in the path, or empty if there is no valid one. */
     static Optional<VolumeId> requestedVolume(Request request) {
         String segment = request.path().substring(1);
         int comma = segment.indexOf(',');
@@ -75,7 +77,7 @@ final class LookupHandler {
         String volume = fileId.isEmpty() ? parameters.text("volumeId") : fileId;
         int comma = volume.indexOf(',');
         if (comma > 0) return volume.substring(0, comma);
-        // A file id counts only in the form with a comma.
+        // A file id is only valid if it contains a comma.
         return fileId.isEmpty() ? volume : "";
     }
 
@@ -101,7 +103,7 @@ final class LookupHandler {
     }
 
     /**
-     * Redirects with status 308 to a server that has the volume, with path and query unchanged. The volume server checks
+     * Redirects (308) to a server that holds the volume, preserving the path and query. The volume server checks
      * whether the file exists.
      */
     Response redirect(Request request, MasterParameters parameters) {
@@ -130,7 +132,7 @@ final class LookupHandler {
                 .header("Retry-After", "1");
     }
 
-    /** A hint for a request without an id. It ends the message, after the text that clients of SeaweedFS look for. */
+    /** Returns a hint for a request without an id. It is appended after the text that SeaweedFS clients match on. */
     private static String missingIdHint(String requested) {
         return requested.isEmpty() ? "; specify volumeId=3 or fileId=3,01637037d6, including the comma" : "";
     }
@@ -155,7 +157,7 @@ final class LookupHandler {
     private static Optional<VolumeId> volumeId(String text) {
         try {
             VolumeId id = VolumeId.parse(text);
-            // Refuses larger numbers. Cut to 32 bits, they would name another volume.
+            // Reject larger numbers, which would name a different volume when truncated to 32 bits.
             return Long.parseUnsignedLong(text) == id.value() ? Optional.of(id) : Optional.empty();
         } catch (IllegalArgumentException notANumber) {
             return Optional.empty();

@@ -19,8 +19,8 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 
 /**
- * The HTTP routes of {@code master.follower}: lookups, health and status. All other requests are refused with a message that
- * names the server to ask. Source: docs/protocol/master.md, Master follower.
+ * The HTTP routes of {@code master.follower}: lookups, health and status. All other requests are rejected with a
+ * message that names the server to use instead. Source: docs/protocol/master.md, Master follower.
  */
 public final class MasterFollowerRoutes {
     private static final List<String> MASTER_ONLY = List.of(
@@ -30,11 +30,11 @@ public final class MasterFollowerRoutes {
     private final LookupHandler lookup;
 
     /**
-     * The dependencies of the handlers.
+     * The handlers' dependencies.
      *
-     * @param self supplies the current address of this process
-     * @param random returns a number from 0 (inclusive) to its argument (exclusive); safe for all threads
-     * @param scheme the start of volume servers' URLs
+     * @param self supplies this process's current address
+     * @param random returns a number from 0 (inclusive) to its argument (exclusive); must be thread-safe
+     * @param scheme the scheme of volume server URLs
      */
     public record Parts(
             Supplier<ServerAddress> self, FollowerVolumeMap volumes, AccessControl access, IntUnaryOperator random, String scheme) {}
@@ -44,7 +44,7 @@ public final class MasterFollowerRoutes {
         this.lookup = lookup(parts.volumes::find);
     }
 
-    /** All routes of {@code master.follower}. */
+    /** Returns all routes of {@code master.follower}. */
     public static Routes of(Parts parts) {
         return new MasterFollowerRoutes(parts).routes();
     }

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Parameters of a request. Those of a form in the body take precedence over those of the query. An invalid number is refused; in
- * SeaweedFS some count as missing, so that the request is answered with something else than was asked for.
+ * The parameters of a request. Form fields in the body take precedence over the query. Invalid numbers are rejected,
+ * whereas SeaweedFS treats some as missing and so does something other than what was requested.
  */
 record MasterParameters(Query query, Map<String, String> form) {
     private static final String URL_ENCODED = "application/x-www-form-urlencoded";
@@ -34,18 +34,18 @@ record MasterParameters(Query query, Map<String, String> form) {
         return new MasterParameters(request.query(), Map.of());
     }
 
-    /** True if a body of this content type contains parameters. */
+    /** Returns whether a body of this content type contains parameters. */
     static boolean isForm(String contentType) {
         return isOfType(contentType, URL_ENCODED) || isOfType(contentType, MULTIPART);
     }
 
-    /** Compares without case, as media types require. */
+    /** Compares case-insensitively, as media types require. */
     private static boolean isOfType(String contentType, String type) {
         return contentType.regionMatches(true, 0, type, 0, type.length());
     }
 
     /**
-     * Reads the parameters of the query and of a form in the body, of either content type.
+     * Parses the query and a form body of either content type.
      *
      * @throws HttpException 400 if the form is malformed
      */
@@ -73,18 +73,22 @@ record MasterParameters(Query query, Map<String, String> form) {
         }
     }
 
-    /** What is wrong with a parameter that would have no effect; empty if there is none. */
+    /** Returns a description of a parameter that would have no effect, or empty if there is none. */
     Optional<String> fault() {
         return KNOWN.fault(query).or(() -> KNOWN.fault(form.keySet()));
     }
 
-    /** @throws IllegalArgumentException with the {@link #fault} */
+    /**
+     * Rejects parameters that would have no effect.
+     *
+     * @throws IllegalArgumentException with the {@link #fault}
+     */
     void requireEffect() {
         Optional<String> fault = fault();
         if (fault.isPresent()) throw new IllegalArgumentException(fault.get());
     }
 
-    /** The text; empty if the parameter is missing. */
+    /** Returns a parameter's value, or the empty string if it is missing. */
     String text(String name) {
         String inForm = form.get(name);
         return inForm != null ? inForm : query.first(name).orElse("");
@@ -95,7 +99,7 @@ record MasterParameters(Query query, Map<String, String> form) {
     }
 
     /**
-     * A number from 0 on, or {@code otherwise} if it is missing.
+     * Returns a non-negative number, or {@code otherwise} if the parameter is missing.
      *
      * @throws IllegalArgumentException if it is invalid
      */
@@ -106,7 +110,7 @@ record MasterParameters(Query query, Map<String, String> form) {
     }
 
     /**
-     * A 64-bit number; empty if it is missing.
+     * Returns a 64-bit number, or empty if the parameter is missing.
      *
      * @throws IllegalArgumentException if it is invalid
      */

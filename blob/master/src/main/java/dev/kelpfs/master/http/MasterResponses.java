@@ -5,9 +5,9 @@ import dev.kelpfs.core.json.JsonText;
 import dev.kelpfs.http.Response;
 import io.netty.handler.codec.http.HttpHeaderNames;
 
-/** Responses that many handlers share: JSON, indented on request, and the icon of the pages. */
+/** Responses shared by many handlers: JSON, optionally pretty-printed, and the favicon. */
 final class MasterResponses {
-    /** The icon, a leaf of kelp. */
+    /** The favicon, a kelp leaf. */
     private static final String ICON = "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 16 16\"><path fill=\"#2a6b4f\""
             + " d=\"M8 16C3 12 3 8 8 0c5 8 5 12 0 16z\"/></svg>";
 
@@ -21,7 +21,7 @@ final class MasterResponses {
         return json(status, JsonObject.of(json -> json.put("error", reason)), parameters);
     }
 
-    /** The response to a method that a read-only path does not support. */
+    /** Returns the response for an unsupported method on a read-only path. */
     static Response readOnly() {
         return Response.of(405).header(HttpHeaderNames.ALLOW, "GET, HEAD");
     }

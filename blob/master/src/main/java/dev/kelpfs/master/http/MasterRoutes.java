@@ -22,7 +22,7 @@ import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 
-/** The HTTP routes of a leading master. Source: docs/protocol/master.md, HTTP routes. */
+/** The HTTP routes of the leader. Source: docs/protocol/master.md, HTTP routes. */
 public final class MasterRoutes {
 
     private final Parts parts;
@@ -35,13 +35,13 @@ public final class MasterRoutes {
     private final StatusPage page;
 
     /**
-     * The dependencies of the handlers.
+     * The handlers' dependencies.
      *
-     * @param random returns a number from 0 (inclusive) to its argument (exclusive); safe for all threads
-     * @param garbageThreshold the default for requests without one
-     * @param threads for work that continues when its client disconnects
+     * @param random returns a number from 0 (inclusive) to its argument (exclusive); must be thread-safe
+     * @param garbageThreshold the default for requests that specify none
+     * @param threads runs work that continues after its client disconnects
      * @param api false to serve only status and health
-     * @param scheme the start of volume servers' URLs
+     * @param scheme the scheme of volume server URLs
      */
     public record Parts(
             LeadershipStatus leadership, LiveTopology topology, VolumeLocator locator, Assigner assigner,
@@ -62,7 +62,7 @@ public final class MasterRoutes {
         this.page = new StatusPage(parts.leadership, parts.topology, parts.sizeLimitMib, parts.waitsFor, parts.repairs);
     }
 
-    /** All routes of a leading master. */
+    /** Returns all routes of the leader. */
     public static Routes of(Parts parts) {
         return parts.access.guarded("master", new MasterRoutes(parts).routes());
     }
@@ -115,7 +115,7 @@ public final class MasterRoutes {
         return (exchange, parameters) -> exchange.respond(handler.apply(parameters));
     }
 
-    /** A handler that may wait. */
+    /** A handler that may block. */
     @FunctionalInterface
     private interface BlockingParameterHandler {
         Response handle(MasterParameters parameters) throws Exception;

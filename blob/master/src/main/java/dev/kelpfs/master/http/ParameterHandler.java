@@ -13,7 +13,7 @@ interface ParameterHandler {
 
     void handle(Exchange exchange, MasterParameters parameters) throws Exception;
 
-    /** Parses the parameters, including those of a form in the body, and calls the handler. */
+    /** Returns a handler that parses the parameters, including a form body, and calls the given one. */
     static EventLoopHandler at(ParameterHandler handler) {
         return exchange -> {
             Request request = exchange.request();

@@ -7,13 +7,13 @@ import dev.kelpfs.wire.kelp.VolumeRepair;
 import java.util.List;
 import java.util.Set;
 
-/** The part of the status page that shows what the leader repairs. */
+/** The status page section that shows the leader's automatic repairs. */
 final class RepairSection {
     private static final int SHOWN = 50;
 
     private RepairSection() {}
 
-    /** Adds the section; adds nothing if there is nothing to repair and nothing was repaired. */
+    /** Adds the section, unless there are no pending or completed repairs. */
     static void addTo(HtmlPage page, AutomaticRepair repair) {
         if (repair.getPaused().isEmpty() && repair.getStuckCount() + repair.getRepairsCount() == 0) return;
         page.heading(repair.getWhat());

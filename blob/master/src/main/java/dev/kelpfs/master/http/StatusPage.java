@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The status page for people: the leader, the servers, and current problems. Plain HTML without scripts. */
+/** The human-readable status page: leader, servers and current problems. Plain HTML without scripts. */
 final class StatusPage {
     private static final int SHOWN_CONFLICTS = 50;
     private static final int SHOWN_DOWN = 200;
@@ -26,7 +26,11 @@ final class StatusPage {
     private final Supplier<String> waitsFor;
     private final Supplier<List<AutomaticRepair>> repairs;
 
-    /** @param waitsFor the problem that a person has to solve; empty if there is none */
+    /**
+     * Creates the page.
+     *
+     * @param waitsFor supplies the problem that requires operator action, or the empty string if there is none
+     */
     StatusPage(LeadershipStatus leadership, LiveTopology topology, long sizeLimitMib, Supplier<String> waitsFor,
             Supplier<List<AutomaticRepair>> repairs) {
         this.repairs = repairs;

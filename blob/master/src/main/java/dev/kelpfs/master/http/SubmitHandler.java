@@ -27,12 +27,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Handles {@code /submit}, an upload through the master, for clients that want to store a file with a single request. Source:
- * docs/protocol/master.md, Submitting a file.
+ * Handles {@code /submit}, which proxies an upload through the master so that clients can store a file with a single
+ * request. Source: docs/protocol/master.md, Submitting a file.
  */
 final class SubmitHandler {
     private static final long MAX_BYTES = 256L << 20;
-    /** Room for the other parts of a form besides the file. */
+    /** Allowance for the form's parts other than the file. */
     private static final long FORM_BYTES = 1 << 20;
     private static final Duration ASSIGN_BUDGET = Duration.ofSeconds(30);
     private static final String PAIR_PREFIX = "seaweed-";
@@ -54,7 +54,7 @@ final class SubmitHandler {
         this.ticker = ticker;
     }
 
-    /** Reads the parameters from the query only, because the body is the file. */
+    /** Handles an upload. Parameters are only read from the query, because the body is the file. */
     void handle(Exchange exchange) {
         MasterParameters parameters = MasterParameters.of(exchange.request());
         if (HttpMethod.POST.equals(exchange.request().method())) exchange.offload(request -> submit(request, parameters));
@@ -121,7 +121,9 @@ final class SubmitHandler {
                 .put("eTag", stored.eTag())), parameters);
     }
 
-    /** What concerns the file and not its place; the volume server checks it. */
+    /**
+     * Returns the query parameters that apply to the file rather than its placement. The volume server validates them.
+     */
     private static String query(MasterParameters parameters) {
         StringBuilder query = new StringBuilder();
         for (String name : FILE_PARAMETERS) {

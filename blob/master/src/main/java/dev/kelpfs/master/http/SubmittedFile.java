@@ -16,27 +16,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The file in the body of an upload. In a form, it is the part with a file name, or the first part if none has one;
- * otherwise it is the whole body.
+ * The file in an upload body. In a form, it is the part with a file name, or the first part if none has one; otherwise
+ * it is the whole body.
  *
- * @param name last component of the file name that the client sent
- * @param mime the content type as received, one char for each byte; empty if there was none
- * @param encoding {@code Content-Encoding} of the content as received; empty for none
- * @param md5 expected MD5 of the content as received; empty for no check
- * @param content can be read once
+ * @param name the last component of the client-supplied file name
+ * @param mime the content type as received, one char per byte, or empty if none
+ * @param encoding the {@code Content-Encoding} as received, or empty if none
+ * @param md5 the expected MD5 of the content as received, or empty to skip the check
+ * @param content the content, which can be read only once
  */
 record SubmittedFile(String name, String mime, String encoding, String md5, BodyReader content) {
     private static final String FORM_FIELDS = "application/x-www-form-urlencoded";
     private static final String NAMELESS = "submit";
-    /** Limit for buffering a part without a file name while the parts after it are read. */
+    /** Maximum size of an unnamed part, which is buffered while the following parts are read. */
     private static final int MAX_NAMELESS_BYTES = 1 << 20;
     private static final int BUFFER_BYTES = 16 << 10;
 
     /**
-     * Reads the body up to the content of the file.
+     * Reads the body up to the start of the file content.
      *
-     * @throws IOException if the body is malformed or cut off
-     * @throws HttpException 400 if it cannot hold a file
+     * @throws IOException if the body is malformed or truncated
+     * @throws HttpException 400 if it cannot contain a file
      */
     static SubmittedFile of(Request request) throws IOException {
         String type = request.header(HttpHeaderNames.CONTENT_TYPE).orElse("");
@@ -73,7 +73,10 @@ record SubmittedFile(String name, String mime, String encoding, String md5, Body
                 headers.fileName().orElse(""), headers.contentType().orElse(""), encoding, md5(request, headers), content);
     }
 
-    /** The current part. Its end is reported only if the rest of the form has nothing that would be lost. */
+    /**
+     * Returns a reader for the current part, which reports the end only if the rest of the form contains nothing that
+     * would be lost.
+     */
     private static BodyReader onlyFile(MultipartReader parts) {
         return target -> {
             int bytes = parts.read(target);

@@ -10,14 +10,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Renders the response of {@code /dir/status}. Source: docs/protocol/master.md, Topology over HTTP. */
+/** Renders the {@code /dir/status} response. Source: docs/protocol/master.md, Topology over HTTP. */
 final class TopologyJson {
-    /** The most volume ids in the line of a server. */
+    /** Maximum number of volume ids listed per server. */
     private static final int NAMED_IDS = 100;
 
     private TopologyJson() {}
 
-    /** @param nodes sorted by data center, rack and address */
+    /**
+     * Renders the topology.
+     *
+     * @param nodes the servers, sorted by data center, rack and address
+     */
     static String of(List<NodeSummary> nodes, List<LayoutSummary> layouts, String clusterId) {
         Map<String, Map<String, List<String>>> tree = new LinkedHashMap<>();
         long max = 0;
@@ -63,7 +67,7 @@ final class TopologyJson {
         return text.toString();
     }
 
-    /** Renders ids as ranges such as {@code 1-3 5-8}; {@code ...} stands for those after the first hundred. */
+    /** Renders ids as ranges such as {@code 1-3 5-8}, with {@code ...} in place of those after the first hundred. */
     static String ranges(List<Integer> ids) {
         StringBuilder text = new StringBuilder();
         int shown = Math.min(ids.size(), NAMED_IDS);

@@ -28,8 +28,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /**
- * Forwards files to volume servers while they are being received, without buffering them in memory. The form that is sent ends
- * properly only if the whole file was received, so a volume server never stores an incomplete one. Safe for all threads.
+ * Streams files to volume servers as they are received, without buffering them in memory. The outgoing form is only
+ * terminated once the whole file has been received, so a volume server never stores a partial file. Thread-safe.
  */
 public final class UploadForwarder implements AutoCloseable {
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
@@ -39,13 +39,15 @@ public final class UploadForwarder implements AutoCloseable {
     private final Executor threads;
     private final RandomGenerator random;
     private final PeerHttpSettings outgoing;
-    /** Created on first use, because most masters never receive an upload. Guarded by this. */
+    /** Created lazily, because most masters never receive an upload. */
     @GuardedBy("this")
     private @Nullable HttpClient client;
 
     /**
-     * @param random safe for all threads
-     * @param outgoing settings of connections to volume servers
+     * Creates a forwarder.
+     *
+     * @param random must be thread-safe
+     * @param outgoing the settings for connections to volume servers
      */
     public UploadForwarder(Executor threads, RandomGenerator random, PeerHttpSettings outgoing) {
         this.outgoing = outgoing;
@@ -54,19 +56,19 @@ public final class UploadForwarder implements AutoCloseable {
     }
 
     /**
-     * The response of a volume server that has stored a file.
+     * A volume server's response to a successful upload.
      *
-     * @param bytes length of the content, uncompressed
+     * @param bytes the uncompressed content length
      */
     record Stored(long bytes, String eTag) {}
 
     /**
      * Sends a file to a volume server.
      *
-     * @param target {@code host:port/fid}, with a query if there is one
+     * @param target {@code host:port/fid}, with an optional query
      * @param pairs headers to store with the file
-     * @throws RequestBodyException if the file was not received completely, or has more than {@code maxBytes}
-     * @throws IOException if the server could not be reached or did not store the file; the message says why
+     * @throws RequestBodyException if the file was truncated or exceeds {@code maxBytes}
+     * @throws IOException if the server was unreachable or did not store the file; the message gives the reason
      */
     Stored send(SubmittedFile file, String target, String token, Map<String, String> pairs, long maxBytes)
             throws IOException, InterruptedException {
@@ -97,7 +99,7 @@ public final class UploadForwarder implements AutoCloseable {
     private static Stored stored(String target, HttpResponse<byte[]> answer) throws IOException {
         JsonNode json;
         try {
-            // Created here, because this is slow compared with the start of a master, but not compared with an upload.
+            // Created on demand: the cost would slow down master startup, but is negligible for an upload.
             json = new ObjectMapper().readTree(answer.body());
         } catch (JacksonException unreadable) {
             throw new IOException("upload to " + target + ": the " + answer.statusCode() + " response is not JSON", unreadable);
@@ -110,7 +112,7 @@ public final class UploadForwarder implements AutoCloseable {
 
     private static byte[] head(SubmittedFile file, String boundary) {
         StringBuilder head = new StringBuilder("--").append(boundary).append("\r\nContent-Disposition: form-data; name=\"file\"");
-        // The header is written with one byte for each char, so the name is encoded as UTF-8 first.
+        // The header is written as one byte per char, so encode the name as UTF-8 first.
         if (!file.name().isEmpty()) head.append("; filename=\"").append(quoted(utf8(file.name()))).append('"');
         if (!file.mime().isEmpty()) head.append("\r\nContent-Type: ").append(oneLine(file.mime()));
         if (!file.encoding().isEmpty()) head.append("\r\nContent-Encoding: ").append(oneLine(file.encoding()));
@@ -141,15 +143,15 @@ public final class UploadForwarder implements AutoCloseable {
         return made;
     }
 
-    /** Aborts the uploads that are still running. */
+    /** Aborts any uploads in progress. */
     @Override
     public synchronized void close() {
         if (client != null) client.shutdownNow();
     }
 
     /**
-     * The content of the file as an input stream for the HTTP client. Remembers the error if it ends too early. Used by one
-     * thread at a time.
+     * Adapts the file content to an input stream for the HTTP client, recording the error if it ends prematurely. Not
+     * thread-safe.
      */
     private static final class Content extends InputStream {
         private final BodyReader body;

@@ -10,8 +10,8 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 
 /**
- * Handles {@code /vol/vacuum}: vacuums all volumes, and responds with the topology when that is done. Source:
- * docs/protocol/master.md, Managing volumes over HTTP.
+ * Handles {@code /vol/vacuum}: vacuums all volumes, then responds with the topology. Source: docs/protocol/master.md,
+ * Managing volumes over HTTP.
  */
 final class VacuumHandler {
     private final Vacuumer vacuumer;
@@ -20,8 +20,10 @@ final class VacuumHandler {
     private final Function<MasterParameters, Response> status;
 
     /**
-     * @param threads run the vacuum, so that it continues when the client disconnects
-     * @param status renders the response after a success
+     * Creates the handler.
+     *
+     * @param threads executor for the vacuum, so that it survives a client disconnect
+     * @param status renders the success response
      */
     VacuumHandler(Vacuumer vacuumer, double defaultThreshold, ExecutorService threads, Function<MasterParameters, Response> status) {
         this.vacuumer = vacuumer;
@@ -42,7 +44,7 @@ final class VacuumHandler {
         Future<Optional<Vacuumer.Summary>> sweep = threads.submit(() -> vacuumer.sweep(threshold));
         try {
             Optional<Vacuumer.Summary> summary = sweep.get();
-            // The summary is empty if another vacuum of all volumes is running, which does the same work.
+            // The summary is empty if a cluster-wide vacuum is already running, which does the same work.
             boolean failed = summary.filter(known -> !known.failures().isEmpty()).isPresent();
             return failed ? MasterResponses.error(500, summary.get().describe(), parameters) : status.apply(parameters);
         } catch (ExecutionException bug) {
@@ -50,7 +52,10 @@ final class VacuumHandler {
         }
     }
 
-    /** Other requests know these parameters; here all volumes would be compacted nevertheless. */
+    /**
+     * Rejects the filter parameters that other endpoints accept, since this one would ignore them and compact all
+     * volumes.
+     */
     private static void requireWholeCluster(MasterParameters parameters) {
         for (String name : List.of("collection", "dataCenter", "dataNode", "rack", "volumeId")) {
             if (parameters.text(name).isEmpty()) continue;

@@ -1,6 +1,6 @@
 /**
- * The HTTP interface of masters: parses parameters, calls other packages, and renders JSON in the format of SeaweedFS.
- * Start at {@link dev.kelpfs.master.http.MasterRoutes}. Source: docs/protocol/master.md, HTTP routes.
+ * The master's HTTP API: parses parameters, delegates to other packages and renders SeaweedFS-compatible JSON. Start at
+ * {@link dev.kelpfs.master.http.MasterRoutes}. Source: docs/protocol/master.md, HTTP routes.
  */
 @NullMarked
 package dev.kelpfs.master.http;

@@ -13,18 +13,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives out file keys from blocks that are reserved in the replicated state. The next block is reserved when half of the current
- * one is used. Safe for all threads; taking a key neither waits nor locks.
+ * Allocates file keys from blocks reserved in the replicated state. The next block is prefetched when the current one
+ * is half used. Thread-safe; taking a key is non-blocking and lock-free.
  *
- * <p>Invariant: every key that is given out is larger than every key that a heartbeat had shown by then. If a heartbeat shows a
- * key that is not given out yet, reserved or not, the blocks are discarded and the next ones begin far above it.
+ * <p>Invariant: every allocated key is greater than every key reported in a heartbeat so far. If a heartbeat reports a
+ * key that has not been allocated yet, reserved or not, the blocks are discarded and the next ones start far above it.
  */
 public final class FileKeys {
-    /** Most keys for one request: enough for any batch, too few to use up the keys by mistake. */
+    /** Maximum number of keys per request: enough for any batch, but too few to exhaust the key space by accident. */
     public static final long MAX_COUNT = FileId.MAX_COUNT;
 
     private static final Logger LOG = LoggerFactory.getLogger(FileKeys.class);
-    /** More keys than a server that has not connected yet can have stored since the state was lost. */
+    /** Exceeds the number of keys that a not yet connected server can have stored since the state was lost. */
     private static final long JUMP_KEYS = 1L << 32;
 
     private static final Numbering.Block USED_UP = new SequentialKeys().block(1, 0);
@@ -35,12 +35,11 @@ public final class FileKeys {
     private final long largestUsableKey;
     private final HighWaterMarkAdvance markAdvance;
     private final ReentrantLock lock = new ReentrantLock();
-    /** Written under the lock. */
+    /** Written only while holding {@code lock}. */
     private volatile Numbering.Block current = USED_UP;
-    /** All keys up to this one are reserved, or are being skipped. Written under the lock. */
+    /** All keys up to this one are reserved or being skipped. Written only while holding {@code lock}. */
     private volatile long highWaterMark;
 
-    // Guarded by lock.
     @GuardedBy("lock")
     private Numbering.@Nullable Block nextBlock;
     @GuardedBy("lock")
@@ -51,9 +50,11 @@ public final class FileKeys {
     private long generation;
 
     /**
-     * @param numbering the order of the keys
+     * Creates the allocator.
+     *
+     * @param numbering the key numbering scheme
      * @param largestUsableKey larger keys in heartbeats are ignored
-     * @param onRefill called on a thread of the log when keys have been reserved; must be quick
+     * @param onRefill called on a log thread after keys have been reserved; must return quickly
      */
     public FileKeys(StateLog log, Numbering numbering, long largestUsableKey, Runnable onRefill) {
         this.log = log;
@@ -71,10 +72,10 @@ public final class FileKeys {
     }
 
     /**
-     * Takes consecutive keys.
+     * Allocates consecutive keys.
      *
      * @param count 1 to {@link #MAX_COUNT}
-     * @return the first key; empty if none are reserved, in which case a block is requested
+     * @return the first key, or empty if none are reserved, in which case a new block is requested
      */
     public OptionalLong take(long count) {
         if (count < 1 || count > MAX_COUNT) throw new IllegalArgumentException("key count must be between 1 and " + MAX_COUNT + ", got " + count);
@@ -90,13 +91,18 @@ public final class FileKeys {
         }
     }
 
-    /** Notes the largest key that a heartbeat showed. @param key unsigned; 0 for none */
+    /**
+     * Records the largest key reported in a heartbeat.
+     *
+     * @param key unsigned; 0 for none
+     */
     public void seen(long key) {
         if (key <= 0 || key > largestUsableKey) return;
         long floor;
         lock.lock();
         try {
-            // The server may have all smaller keys, too. The mark can be far above a block that was reserved before keys were skipped.
+            // The server may also hold any smaller key. The high-water mark can be far above a block that was reserved
+            // before a skip.
             boolean mayRepeat = current.mayGiveOutUpTo(key) || (nextBlock != null && nextBlock.mayGiveOutUpTo(key));
             if (key <= highWaterMark && !mayRepeat) return;
             floor = Math.max(highWaterMark, key);
@@ -113,9 +119,9 @@ public final class FileKeys {
     }
 
     /**
-     * Leaves out 2^32 keys, so that no new key is one that a server has and has not reported yet.
+     * Skips 2^32 keys so that new keys cannot collide with keys that a server holds but has not reported yet.
      *
-     * @param floor the new keys are larger than this one
+     * @param floor exclusive lower bound for new keys
      */
     public void skip(long floor) {
         markAdvance.advanceAbove(floor);
@@ -123,10 +129,10 @@ public final class FileKeys {
     }
 
     /**
-     * Waits until the highest reserved key in the replicated state is above all keys that heartbeats showed, so that the next leader does
-     * not give them out either.
+     * Waits until the committed high-water mark is above all keys reported in heartbeats, so that the next leader
+     * cannot allocate them either.
      *
-     * @return false if that could not be committed now
+     * @return false if the mark could not be committed
      */
     public boolean awaitReportedKeysCommitted() throws InterruptedException {
         return markAdvance.awaitCommitted(highWaterMark);
@@ -170,7 +176,7 @@ public final class FileKeys {
     private void blockReserved(long expectedGeneration, @Nullable ApplyResult applied, String problem) {
         lock.lock();
         try {
-            // Every request retries while there are no keys, but one log line is enough.
+            // Every request retries while keys are exhausted; log only once.
             if (!problem.isEmpty() && !problemLogged) LOG.error("Failed to reserve file keys: {}", problem);
             problemLogged = !problem.isEmpty();
             if (expectedGeneration != generation) return;

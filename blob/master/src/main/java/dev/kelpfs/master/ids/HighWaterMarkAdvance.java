@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Raises the highest reserved id in the replicated state, the high-water mark, above ids that this cluster did not give out. Safe for
- * all threads.
+ * Advances the high-water mark (the highest reserved id in the replicated state) past ids that this cluster did not
+ * allocate. Thread-safe.
  */
 final class HighWaterMarkAdvance {
     private static final Logger LOG = LoggerFactory.getLogger(HighWaterMarkAdvance.class);
@@ -25,14 +25,15 @@ final class HighWaterMarkAdvance {
     private final ToLongFunction<MasterState> committed;
     private final LongFunction<MasterCommand> command;
     private final ReentrantLock lock = new ReentrantLock();
-    /** Guarded by {@link #lock}. */
     @GuardedBy("lock")
     private CompletableFuture<ApplyResult> last = CompletableFuture.completedFuture(new ApplyResult.RegistryChanged());
 
     /**
-     * @param ids the kind of ids, for the log
+     * Creates an instance for one id space.
+     *
+     * @param ids name of the id space, for logging
      * @param committed reads the committed mark
-     * @param command creates the command that moves the mark well above a given id
+     * @param command builds the command that moves the mark well above a given id
      */
     HighWaterMarkAdvance(String ids, StateLog log, ToLongFunction<MasterState> committed, LongFunction<MasterCommand> command) {
         this.ids = ids;
@@ -41,7 +42,7 @@ final class HighWaterMarkAdvance {
         this.command = command;
     }
 
-    /** Starts to move the mark above {@code floor}. Does not wait. */
+    /** Asynchronously advances the mark above {@code floor}. */
     void advanceAbove(long floor) {
         lock.lock();
         try {
@@ -59,7 +60,11 @@ final class HighWaterMarkAdvance {
         return proposed;
     }
 
-    /** Waits until the committed mark is at least {@code mark}. Retries a failed attempt once. @return false if that fails too */
+    /**
+     * Waits until the committed mark is at least {@code mark}, retrying a failed attempt once.
+     *
+     * @return false if the retry also fails
+     */
     boolean awaitCommitted(long mark) throws InterruptedException {
         if (log.read(committed::applyAsLong) >= mark) return true;
         CompletableFuture<ApplyResult> pending;

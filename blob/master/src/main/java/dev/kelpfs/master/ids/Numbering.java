@@ -1,11 +1,18 @@
 package dev.kelpfs.master.ids;
 
-/** The order of file keys, and how many are reserved at a time. Source: docs/protocol/master.md, File keys. */
+/**
+ * A numbering scheme for file keys: their order and how many are reserved at a time. Source: docs/protocol/master.md,
+ * File keys.
+ */
 public sealed interface Numbering permits SequentialKeys, SnowflakeKeys {
-    /** The number of keys in one block. */
+    /** Returns the number of keys per block. */
     long blockKeys();
 
-    /** The next block must be above the returned key. @param mark the high-water mark of all reserved keys */
+    /**
+     * Returns the exclusive lower bound for the next block.
+     *
+     * @param mark the high-water mark of all reserved keys
+     */
     long floor(long mark);
 
     /**
@@ -16,20 +23,24 @@ public sealed interface Numbering permits SequentialKeys, SnowflakeKeys {
      */
     Block block(long first, long last);
 
-    /** A block of reserved keys. Safe for all threads. */
+    /** A block of reserved keys. Thread-safe. */
     interface Block {
-        /** Returned if too few consecutive keys are left; not a valid key. */
+        /** Sentinel returned when too few consecutive keys remain; never a valid key. */
         long USED_UP = -1;
 
-        /** Takes consecutive keys. @return the first of them, or {@link #USED_UP} */
+        /**
+         * Allocates consecutive keys.
+         *
+         * @return the first key, or {@link #EXHAUSTED}
+         */
         long take(long count);
 
-        /** True if the block may still give out this key or a smaller one. */
+        /** Returns whether the block may still allocate this key or a smaller one. */
         boolean mayGiveOutUpTo(long key);
 
         /**
-         * True if the next block should be reserved after these keys were taken. True at least once for each block, and seldom
-         * more often.
+         * Returns whether taking these keys should trigger a prefetch of the next block. True at least once per block,
+         * and rarely more than once.
          */
         boolean shouldFetchNext(long first, long count);
     }

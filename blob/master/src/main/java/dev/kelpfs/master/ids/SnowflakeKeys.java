@@ -6,21 +6,22 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Keys that contain their time and the node that gave them out, for clusters whose files may be merged one day:
+ * Keys that encode a timestamp and the allocating node, for clusters whose files may later be merged:
  *
  * <pre>
  *  63  62 .. 22                                     21 .. 12   11 .. 0
  *   0  milliseconds since 2010-11-04T01:42:54.657Z  node       step
  * </pre>
  *
- * <p>Keys are unique within a cluster whatever the clocks and node numbers are, because the keys of each second are reserved in the
- * replicated state before they are used. If a clock is set back, keys are not repeated; they only look younger than they are. The node
- * number distinguishes clusters. More than {@value #STEPS} consecutive keys continue into the numbers of the next node.
+ * <p>Keys are unique within a cluster regardless of clocks and node ids, because each second's keys are reserved in the
+ * replicated state before use. If the clock moves backwards, keys do not repeat; their timestamps just run ahead. The
+ * node id distinguishes clusters. A run of more than {@value #STEPS} consecutive keys overflows into the next node's
+ * range.
  *
  * <p>Source: docs/protocol/master.md, File keys.
  */
 public record SnowflakeKeys(int node, InstantSource clock) implements Numbering {
-    /** The largest node number. A configured 0 stands for a hash of the master's name. */
+    /** Maximum node id. A configured value of 0 selects a hash of the master's name. */
     public static final int MAX_NODE = 1023;
 
     private static final long EPOCH_MILLIS = 1_288_834_974_657L;
@@ -38,7 +39,12 @@ public record SnowflakeKeys(int node, InstantSource clock) implements Numbering 
         }
     }
 
-    /** @param configured the configured node number; 0 for a hash (FNV-1a) of the name, which may equal that of another master */
+    /**
+     * Creates the scheme for a master.
+     *
+     * @param configured the configured node id, or 0 to use an FNV-1a hash of the master's name, which may collide with
+     *     another master's
+     */
     public static SnowflakeKeys of(int configured, String master, InstantSource clock) {
         if (configured != 0) return new SnowflakeKeys(configured, clock);
         int hash = FNV_OFFSET;
@@ -56,12 +62,14 @@ public record SnowflakeKeys(int node, InstantSource clock) implements Numbering 
         return Math.max(mark, now() - 1);
     }
 
-    /** The smallest key of the current millisecond. */
+    /** Returns the smallest key of the current millisecond. */
     private long now() {
         return Math.max(0, clock.instant().toEpochMilli() - EPOCH_MILLIS) << MILLIS_SHIFT;
     }
 
-    /** The smallest key not below {@code free} that has this node number and room for {@code count} steps. */
+    /**
+     * Returns the smallest key at or above {@code free} that has this node id and leaves space for {@code count} steps.
+     */
     private long nextWithNode(long free, long count) {
         long firstOfMilli = (free & ~WITHIN_MILLI) | (long) node << NODE_SHIFT;
         if (free <= firstOfMilli) return firstOfMilli;
@@ -73,7 +81,7 @@ public record SnowflakeKeys(int node, InstantSource clock) implements Numbering 
         return new Window(first, last);
     }
 
-    /** The keys of one second. The block is used up when that second is over, even if keys are left. */
+    /** One second's worth of keys. The block expires when that second ends, even if keys remain. */
     private final class Window implements Block {
         private final AtomicLong free;
         private final long middle;

@@ -13,15 +13,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives out volume ids. Each one is committed to the replicated state before it is used. Safe for all threads. */
+/** Allocates volume ids. Each id is committed to the replicated state before use. Thread-safe. */
 public final class VolumeIds {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeIds.class);
     private static final int JUMP_IDS = 1000;
-    /** Larger ids in heartbeats are ignored, because too few ids would be left above them. */
+    /** Larger ids in heartbeats are ignored, because too few ids would remain above them. */
     private static final long MAX_USABLE_ID = 0xffff_ffffL - (1 << 20);
 
     private final StateLog log;
-    /** All ids up to this one are reserved, or are being skipped. */
+    /** All ids up to this one are reserved or being skipped. */
     private final AtomicLong highWaterMark;
     private final HighWaterMarkAdvance markAdvance;
     private volatile boolean sawForeign;
@@ -34,9 +34,9 @@ public final class VolumeIds {
     }
 
     /**
-     * Reserves consecutive ids, and waits for the commit.
+     * Reserves consecutive ids and waits for the commit.
      *
-     * @throws NotCommittedException if it was not committed, or no ids are left
+     * @throws NotCommittedException if the reservation was not committed or the ids are exhausted
      */
     public List<VolumeId> reserve(int count) throws NotCommittedException, InterruptedException {
         ApplyResult applied;
@@ -56,12 +56,13 @@ public final class VolumeIds {
                 applied instanceof ApplyResult.Refused(var reason) ? reason : "failed to reserve volume ids: " + applied);
     }
 
-    /** Notes a volume id that a heartbeat showed. */
+    /** Records a volume id reported in a heartbeat. */
     public void seen(int volumeId) {
         long id = Integer.toUnsignedLong(volumeId);
         long before = highWaterMark.get();
         if (id <= before || id > MAX_USABLE_ID) return;
-        // One heartbeat can show many such ids. Only the first caller moves the mark; the others find it moved.
+        // One heartbeat can report many such ids. Only the first caller advances the mark; the others see the new
+        // value.
         if (!highWaterMark.compareAndSet(before, id + JUMP_IDS)) {
             seen(volumeId);
             return;
@@ -72,25 +73,25 @@ public final class VolumeIds {
     }
 
     /**
-     * Leaves out 1000 ids, so that no new id is one that a server has and has not reported yet.
+     * Skips 1000 ids so that new ids cannot collide with ids that a server holds but has not reported yet.
      *
-     * @param floor the new ids are larger than this one
+     * @param floor exclusive lower bound for new ids
      */
     public void skip(long floor) {
         markAdvance.advanceAbove(floor);
     }
 
     /**
-     * Waits until the highest reserved id in the replicated state is above all ids that heartbeats showed, so that the next leader
-     * does not give them out either.
+     * Waits until the committed high-water mark is above all ids reported in heartbeats, so that the next leader cannot
+     * allocate them either.
      *
-     * @return false if that could not be committed now
+     * @return false if the mark could not be committed
      */
     public boolean awaitReportedIdsCommitted() throws InterruptedException {
         return markAdvance.awaitCommitted(highWaterMark.get());
     }
 
-    /** True once a heartbeat showed a volume id that this cluster never gave out. */
+    /** Returns whether any heartbeat has reported a volume id that this cluster never allocated. */
     public boolean hasSeenForeignVolumes() {
         return sawForeign;
     }

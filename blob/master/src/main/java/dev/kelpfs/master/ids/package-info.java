@@ -1,8 +1,8 @@
 /**
- * File keys and volume ids. They are taken from ranges that are reserved in the replicated state, so none is given out twice. If
- * a heartbeat shows larger ones (the state was restored from a backup, or the volumes come from another cluster), the high-water
- * marks are moved above them first. Start at {@link dev.kelpfs.master.ids.FileKeys}; {@link dev.kelpfs.master.ids.Numbering}
- * defines the order of keys.
+ * Allocation of file keys and volume ids. Both come from ranges reserved in the replicated state, so none is allocated
+ * twice. If a heartbeat reports larger ones (the state was restored from a backup, or the volumes come from another
+ * cluster), the high-water marks are first advanced past them. Start at {@link dev.kelpfs.master.ids.FileKeys};
+ * {@link dev.kelpfs.master.ids.Numbering} defines the key order.
  */
 @NullMarked
 package dev.kelpfs.master.ids;

@@ -16,9 +16,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Named locks, leased for ten seconds. A holder renews its lease with the token and time of the last one, and may do so after the ten
- * seconds too, unless another client had the lock since. Leases are kept in the leader's memory: they end when another master becomes
- * leader, or this one in a later term. Safe for all threads.
+ * Named locks with ten-second leases. A holder renews by presenting the token and timestamp of its last lease; this
+ * also works after expiry, unless another client has acquired the lock since. Leases live in the leader's memory and do
+ * not survive a change of leader or term. Thread-safe.
  *
  * <p>Source: docs/protocol/master.md, Admin locks.
  */
@@ -26,55 +26,64 @@ public final class AdminLocks {
     private static final Duration LEASE = Duration.ofSeconds(10);
     private static final int MAX_LOCKS = 1000;
     private static final int MAX_NAME_CHARS = 256;
-    /** Longer descriptions of clients are cut to this length. */
+    /** Client descriptions are truncated to this length. */
     private static final int MAX_TEXT_CHARS = 1024;
-    /** The upper half of a token stays the same as long as nobody else had the lock. */
+    /** The upper 32 bits of a token stay the same until another client acquires the lock. */
     private static final int HOLD_SHIFT = 32;
     private static final long HOLDS = 1L << 31;
     private static final long RENEWALS = 1L << HOLD_SHIFT;
 
-    /** The result of a request for a lease. */
+    /** The result of a lease request. */
     public sealed interface Outcome {
         /**
-         * The client holds the lock now.
+         * The lease was granted.
          *
-         * @param token not 0; with the time it proves that a later request comes from the holder
-         * @param sinceEpochNanos wall clock time of this lease, in nanoseconds since 1970
+         * @param token non-zero; together with the timestamp it identifies the holder in later requests
+         * @param sinceEpochNanos wall-clock time of the grant, in nanoseconds since the epoch
          */
         record Leased(long token, long sinceEpochNanos) implements Outcome {
-            /** Whether nobody else had the lock between the two leases. */
+            /** Returns whether the lock was held by no other client between the two leases. */
             public boolean continues(Leased before) {
                 return token >>> HOLD_SHIFT == before.token >>> HOLD_SHIFT;
             }
         }
 
-        /** Another client holds the lock. @param message what the holder said about its work */
+        /**
+         * Another client holds the lock.
+         *
+         * @param message the holder's description of its operation
+         */
         record Held(String client, String message) implements Outcome {}
 
-        /** Too many locks are held already. */
+        /** The limit on held locks has been reached. */
         record TooMany(int locks) implements Outcome {}
     }
 
     /** The holder of a lock. */
     public record Holder(String name, String client, String message) {}
 
-    /** Token and time of a lease, which its holder sends to renew it. */
+    /** A lease's token and timestamp, which the holder presents to renew it. */
     private record Proof(long token, long sinceEpochNanos) {}
 
-    /** @param previous what the client sent with its request: if the response is lost, the client still has only this */
+    /**
+     * A granted lease.
+     *
+     * @param previous the proof sent with the request; if the response is lost, this is all the client has
+     */
     private record Lease(Proof current, Proof previous, long leasedNanos, long term, String client, String message) {}
 
     private final Ticker ticker;
     private final InstantSource clock;
     private final RandomGenerator random;
     private final LongSupplier term;
-    /** Guarded by this. */
     @GuardedBy("this")
     private final Map<String, Lease> leases = new HashMap<>();
 
     /**
-     * @param random generates tokens; safe for all threads
-     * @param term returns the current term of this master's leadership
+     * Creates an empty lock table.
+     *
+     * @param random generates tokens; must be thread-safe
+     * @param term supplies this master's current leadership term
      */
     public AdminLocks(Ticker ticker, InstantSource clock, RandomGenerator random, LongSupplier term) {
         this.ticker = ticker;
@@ -84,15 +93,15 @@ public final class AdminLocks {
     }
 
     /**
-     * Takes or renews a lock. A holder that did not receive the last response can renew the lock with what it sent then.
+     * Acquires or renews a lock. A holder that missed the last response can renew by resending the same token.
      *
-     * @param previousToken the token of the last lease, to be sent with its time; 0 for a first request
+     * @param previousToken the token of the last lease, sent along with its timestamp; 0 on the first request
      * @throws IllegalArgumentException if the name is too long
      */
     public synchronized Outcome lease(String name, String client, String message, long previousToken, long previousSince) {
         checkName(name);
         Proof previous = new Proof(previousToken, previousSince);
-        // An expired lease stays until somebody else wants the lock.
+        // An expired lease is kept until another client requests the lock.
         Optional<Lease> own = Optional.ofNullable(leases.get(name))
                 .filter(lease -> lease.term == term.getAsLong() && matches(lease, previous));
         Optional<Lease> others = own.isPresent() ? Optional.empty() : validLease(name);
@@ -108,27 +117,27 @@ public final class AdminLocks {
         return new Outcome.Leased(current.token, current.sinceEpochNanos);
     }
 
-    /** Releases a lock. Nothing happens if token and time are not those of the lease. */
+    /** Releases a lock. Does nothing if the token and timestamp do not match the lease. */
     public synchronized void release(String name, long token, long since) {
         validLease(name).filter(lease -> matches(lease, new Proof(token, since))).ifPresent(_ -> leases.remove(name));
     }
 
-    /** Whether this is the lease of the lock now, or the one before it, and has not expired. */
+    /** Returns whether the given lease is the lock's current or previous lease and the lock has not expired. */
     public synchronized boolean isHeld(String name, Outcome.Leased lease) {
         return validLease(name).filter(valid -> matches(valid, new Proof(lease.token, lease.sinceEpochNanos))).isPresent();
     }
 
-    /** The holder of a lock; empty if it is free. */
+    /** Returns the holder of a lock, or empty if it is free. */
     public synchronized Optional<Holder> holder(String name) {
         return validLease(name).map(lease -> new Holder(name, lease.client, lease.message));
     }
 
-    /** The holders of all locks, by name of the lock. */
+    /** Returns the holders of all locks, sorted by lock name. */
     public synchronized List<Holder> holders() {
         return leases.keySet().stream().sorted().flatMap(name -> holder(name).stream()).toList();
     }
 
-    /** The clients that hold a lock now. */
+    /** Returns the clients that currently hold a lock. */
     public Set<String> clients() {
         return holders().stream().map(Holder::client).collect(Collectors.toCollection(TreeSet::new));
     }

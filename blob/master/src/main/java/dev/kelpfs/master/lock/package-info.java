@@ -1,5 +1,5 @@
 /**
- * Named locks that keep administrators from changing the cluster at the same time. Start at
+ * Named locks that prevent concurrent administrative changes to the cluster. Start at
  * {@link dev.kelpfs.master.lock.AdminLocks}. Source: docs/protocol/master.md, Admin locks.
  */
 @NullMarked

@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
-/** The Prometheus metrics of a master. Safe for all threads. */
+/** The master's Prometheus metrics. Thread-safe. */
 public final class MasterMetrics {
     private static final String PREFIX = "SeaweedFS_master_";
     private static final double NANOS_PER_SECOND = 1e9;
@@ -35,7 +35,7 @@ public final class MasterMetrics {
     private final LongAdder slowClients;
     private final LongAdder failedAssignments;
 
-    /** Registers the metrics that need no other parts. A registry can have only one master. */
+    /** Registers the metrics that do not depend on other components. Only one master can use a registry. */
     public MasterMetrics(PrometheusRegistry registry, Instant start) {
         this.registry = registry;
         heartbeats = plainCounter("received_heartbeats", "heartbeats received, by type");
@@ -58,11 +58,11 @@ public final class MasterMetrics {
         return counter;
     }
 
-    /** Asks for leadership and layouts whenever the metrics are read. */
+    /** Registers gauges that sample leadership and volume layouts on every scrape. */
     public void watch(BooleanSupplier leads, Supplier<List<LayoutUse>> layouts) {
         GaugeWithCallback.builder().name(PREFIX + "is_leader").help("1 if this master is the leader")
                 .callback(gauge -> gauge.call(leads.getAsBoolean() ? 1 : 0)).register(registry);
-        // Together, because a look at the volumes of a large cluster takes a while.
+        // One collector for all three, because scanning the volumes of a large cluster is slow.
         MultiCollector ofLayouts = () -> {
             List<LayoutUse> now = layouts.get();
             return new MetricSnapshots(
@@ -73,13 +73,13 @@ public final class MasterMetrics {
         registry.register(ofLayouts);
     }
 
-    /** Registers a metric for the clients that hold locks, one value for each client. */
+    /** Registers a gauge with one series per client that holds a lock. */
     public void watchLocks(Supplier<? extends Collection<String>> clients) {
         GaugeWithCallback.builder().name(PREFIX + "admin_lock").help("1 for each client that holds a lock").labelNames("client")
                 .callback(gauge -> clients.get().forEach(client -> gauge.call(1, client))).register(registry);
     }
 
-    /** Registers a metric for the volumes with too few, too many or conflicting copies. */
+    /** Registers a gauge for volumes that are under-replicated, over-replicated or have conflicting replicas. */
     public void watchDefects(Supplier<List<VolumeView>> volumes) {
         GaugeWithCallback.builder().name(PREFIX + "replica_placement_mismatch").help("1 for each under- or over-replicated volume")
                 .labelNames("collection", "id")

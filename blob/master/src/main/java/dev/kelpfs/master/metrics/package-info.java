@@ -1,7 +1,4 @@
-/**
- * The master's metrics, under the names that dashboards of SeaweedFS know. Source: docs/protocol/master.md, Metrics of the
- * master.
- */
+/** The master's metrics, named to match SeaweedFS dashboards. Source: docs/protocol/master.md, Master metrics. */
 @NullMarked
 package dev.kelpfs.master.metrics;
 

@@ -1,21 +1,21 @@
 package dev.kelpfs.master.placement;
 
 /**
- * A server as a candidate for copies of a new volume, seen for one disk type.
+ * A candidate server for a replica of a new volume, for one disk type.
  *
- * @param nodeId unique id of the server
- * @param host the machine; copies go to different hosts where possible, because servers of one host fail together
- * @param freeSlots number of volumes that it has room for; may be negative
- * @param unavailability why it takes no volumes now even if it has room
+ * @param nodeId unique server id
+ * @param host the machine; replicas are spread across hosts where possible, because servers on one host fail together
+ * @param freeSlots number of additional volumes it can hold; may be negative
+ * @param unavailability why it currently accepts no volumes, even with free slots
  */
 public record CandidateNode(String nodeId, String dataCenter, String rack, String host, long freeSlots,
         UnavailabilityReason unavailability) {
-    /** An available server. */
+    /** Creates an available candidate. */
     public CandidateNode(String nodeId, String dataCenter, String rack, String host, long freeSlots) {
         this(nodeId, dataCenter, rack, host, freeSlots, new UnavailabilityReason.None());
     }
 
-    /** The number of volumes that it takes now; 0 or less for none. */
+    /** Returns the number of volumes the server can accept now; 0 or less means none. */
     public long availableSlots() {
         return unavailability instanceof UnavailabilityReason.None ? freeSlots : 0;
     }
@@ -24,7 +24,7 @@ public record CandidateNode(String nodeId, String dataCenter, String rack, Strin
         return availableSlots() > 0;
     }
 
-    /** True if it has room and may become available without an administrator. */
+    /** Returns whether the server has free slots and may become available without operator action. */
     boolean mayBecomeAvailable() {
         return freeSlots > 0 && unavailability.isTemporary();
     }

@@ -4,11 +4,12 @@ import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.ReplicaPlacement;
 
 /**
- * Where the copies of a volume may go. Data center, rack and server apply to the main copy only; empty ones allow any.
+ * Placement constraints for a volume's replicas. Data center, rack and server apply only to the main replica; an empty
+ * value matches any.
  *
- * @param diskType disk type for every copy; callers pass only candidates of this type
- * @param dataNode id of the server for the main copy
- * @param avoided id of a server that gets no copy of a new volume
+ * @param diskType disk type for all replicas; callers pass only candidates of this type
+ * @param dataNode id of the server for the main replica
+ * @param avoided id of a server to exclude from placement
  */
 public record PlacementConstraints(
         ReplicaPlacement replication, DiskType diskType, String dataCenter, String rack, String dataNode, String avoided) {
@@ -24,17 +25,17 @@ public record PlacementConstraints(
         return 31 * replication.hashCode() + diskType.hashCode();
     }
 
-    /** Constraints without an avoided server. */
+    /** Creates constraints that exclude no server. */
     public PlacementConstraints(ReplicaPlacement replication, DiskType diskType, String dataCenter, String rack, String dataNode) {
         this(replication, diskType, dataCenter, rack, dataNode, "");
     }
 
-    /** Any servers except one. */
+    /** Returns constraints that allow any server except the given one. */
     public static PlacementConstraints without(String nodeId, ReplicaPlacement replication, DiskType diskType) {
         return new PlacementConstraints(replication, diskType, "", "", "", nodeId);
     }
 
-    /** Any servers with hard disks. */
+    /** Returns constraints that allow any server with hard disks. */
     public static PlacementConstraints anywhere(ReplicaPlacement replication) {
         return new PlacementConstraints(replication, DiskType.HDD, "", "", "");
     }
@@ -45,7 +46,7 @@ public record PlacementConstraints(
                 && (dataNode.isEmpty() || dataNode.equals(main.nodeId()));
     }
 
-    /** True if the main copy may go anywhere. */
+    /** Returns whether the main replica may be placed anywhere. */
     public boolean isUnconstrained() {
         return dataCenter.isEmpty() && rack.isEmpty() && dataNode.isEmpty();
     }

@@ -10,14 +10,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Explains why no placement was found: what the topology lacks, and what to do about it. */
+/** Explains a placement failure: what the topology lacks and how to fix it. */
 final class PlacementFailure {
-    /** At most so many names are listed in a message. */
+    /** Maximum number of names listed in a message. */
     private static final int NAMED = 5;
 
     private PlacementFailure() {}
 
-    /** Call this only if the available candidates cannot satisfy the constraints. */
+    /** Diagnoses the failure. Call only if the available candidates cannot satisfy the constraints. */
     static PlacementResult of(List<CandidateNode> known, PlacementConstraints constraints) {
         ReplicaPlacement replication = constraints.replication();
         if (known.isEmpty()) {

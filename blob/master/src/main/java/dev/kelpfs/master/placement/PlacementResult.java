@@ -4,9 +4,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The result of choosing servers for the copies of a volume. */
+/** The result of choosing servers for a volume's replicas. */
 public sealed interface PlacementResult {
-    /** One server for each copy, the main one first. */
+    /** One server per replica, starting with the main replica. */
     record Chosen(List<CandidateNode> servers) implements PlacementResult {
         public Chosen {
             servers = List.copyOf(servers);
@@ -19,11 +19,15 @@ public sealed interface PlacementResult {
     /** The known servers could satisfy the constraints, but too few have a free slot. */
     record NoSlots(String reason) implements PlacementResult {}
 
-    /** There are enough free slots, but some are on servers that do not respond at the moment. */
+    /** There are enough free slots, but some are on servers that are currently unresponsive. */
     record Unavailable(String reason) implements PlacementResult {
         private static final int MAX_NAMED = 3;
 
-        /** @param reasons one for each of the servers */
+        /**
+         * Combines per-server reasons into one result.
+         *
+         * @param reasons one reason per server
+         */
         public static Unavailable ofServers(Collection<String> reasons) {
             String named = reasons.stream().limit(MAX_NAMED).collect(Collectors.joining("; "));
             int more = reasons.size() - MAX_NAMED;

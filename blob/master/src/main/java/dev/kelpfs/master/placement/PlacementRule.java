@@ -12,14 +12,18 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Chooses servers for the copies of one volume: one for the main copy, {@code z} more on its rack, one on each of {@code y}
- * other racks of its data center, and one in each of {@code x} other data centers. It finds a placement whenever the available
- * servers allow one. Servers with more free slots are more likely. Pure.
+ * Chooses servers for a volume's replicas: one for the main replica, {@code z} more in the same rack, one in each of
+ * {@code y} other racks in the same data center, and one in each of {@code x} other data centers. Always finds a
+ * placement if the available servers allow one. The choice is weighted by free slots. Has no side effects.
  */
 public final class PlacementRule {
     private PlacementRule() {}
 
-    /** @param known all connected servers, also those without a free slot, which the failure message mentions */
+    /**
+     * Chooses one server per replica.
+     *
+     * @param known all connected servers, including those without free slots, which are used in the failure message
+     */
     public static PlacementResult choose(List<CandidateNode> known, PlacementConstraints constraints, RandomGenerator random) {
         if (!constraints.avoided().isEmpty()) {
             List<CandidateNode> others = known.stream().filter(candidate -> !candidate.nodeId().equals(constraints.avoided())).toList();
@@ -52,7 +56,10 @@ public final class PlacementRule {
         return new PlacementResult.Chosen(chosen);
     }
 
-    /** Checks whether the known servers could satisfy the constraints if all of them were empty. Fails with the reason if not. */
+    /**
+     * Checks whether the known servers could satisfy the constraints if they were all empty. If not, the result carries
+     * the reason.
+     */
     public static PlacementResult possible(List<CandidateNode> known, PlacementConstraints constraints, RandomGenerator random) {
         List<CandidateNode> emptied = known.stream()
                 .map(candidate -> new CandidateNode(candidate.nodeId(), candidate.dataCenter(), candidate.rack(), candidate.host(), 1))
@@ -60,7 +67,7 @@ public final class PlacementRule {
         return choose(emptied, constraints, random);
     }
 
-    /** True if these servers can take the copies of one volume, at most one each. */
+    /** Returns whether these servers can hold a volume's replicas, at most one each. */
     static boolean canPlace(List<CandidateNode> free, PlacementConstraints constraints) {
         return !new Tree(free).mainRacks(constraints).isEmpty();
     }
@@ -119,7 +126,7 @@ public final class PlacementRule {
             }
         }
 
-        /** Racks that can take the main copy and leave suitable servers for all other copies. */
+        /** Returns the racks that can hold the main replica and leave suitable servers for all other replicas. */
         List<Rack> mainRacks(PlacementConstraints constraints) {
             return centers.values().stream().flatMap(center -> center.racks.values().stream())
                     .filter(rack -> canHoldMain(rack, constraints)).toList();

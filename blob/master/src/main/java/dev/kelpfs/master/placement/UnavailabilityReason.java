@@ -2,21 +2,29 @@ package dev.kelpfs.master.placement;
 
 import java.time.Duration;
 
-/** Why a server takes no new volumes at the moment, whether it has room or not. */
+/** The reason a server currently accepts no new volumes, regardless of free slots. */
 public sealed interface UnavailabilityReason {
-    /** It is available. */
+    /** The server is available. */
     record None() implements UnavailabilityReason {}
 
-    /** No heartbeat came for a while, but the server is still in the topology. @param quiet time since the last heartbeat */
+    /**
+     * The server has missed heartbeats but is still in the topology.
+     *
+     * @param quiet time since the last heartbeat
+     */
     record Silent(Duration quiet) implements UnavailabilityReason {}
 
-    /** It failed to respond a moment ago. @param reason names the server */
+    /**
+     * The server recently failed to respond.
+     *
+     * @param reason description that includes the server's name
+     */
     record Unresponsive(String reason) implements UnavailabilityReason {}
 
-    /** An operator put it into maintenance. */
+    /** An operator put the server into maintenance mode. */
     record Maintenance() implements UnavailabilityReason {}
 
-    /** True if the server may become available without any action of an operator. */
+    /** Returns whether the server may become available without operator action. */
     default boolean isTemporary() {
         return switch (this) {
             case Silent _, Unresponsive _ -> true;

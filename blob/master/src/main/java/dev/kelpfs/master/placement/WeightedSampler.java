@@ -20,7 +20,7 @@ final class WeightedSampler {
         throw new IllegalStateException("weights changed during sampling");
     }
 
-    /** Chooses several different items, in the order drawn. */
+    /** Samples distinct items and returns them in the order drawn. */
     static <T> List<T> sample(List<T> items, int count, ToLongFunction<T> weight, RandomGenerator random) {
         List<T> left = new ArrayList<>(items);
         List<T> drawn = new ArrayList<>();

@@ -17,14 +17,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Pings volume servers while the masters elect a leader. A master that is elected then knows at once which of them are up. Safe for all
- * threads.
+ * Pings volume servers during a leader election, so that the new leader immediately knows which are up. Thread-safe.
  */
 public final class EarlyPings {
-    /** So many servers are pinged. One that is up is enough to write to, and the masters are busy with the election. */
+    /**
+     * Maximum number of servers to ping. One live server is enough for writes, and the masters are busy with the
+     * election.
+     */
     private static final int MAX = 10;
     private static final Duration ONE_PING = Duration.ofSeconds(1);
-    /** Older results say nothing about a server any more. */
+    /** Results older than this are stale. */
     private static final Duration LIFETIME = Duration.ofSeconds(2);
 
     private final StateLog log;
@@ -32,13 +34,21 @@ public final class EarlyPings {
     private final Ticker ticker;
     private final ExecutorService threads;
     private final Map<String, Result> results = new ConcurrentHashMap<>();
-    /** Used by the thread that reports leadership. */
+    /** Confined to the thread that reports leadership changes. */
     private boolean hadLeader;
 
-    /** @param answer fails as the ping does */
+    /**
+     * A ping that has been sent.
+     *
+     * @param response completes exceptionally if the ping fails
+     */
     private record Result(long startNanos, CompletableFuture<Void> answer) {}
 
-    /** @param threads may hold many blocked tasks; owned by the caller */
+    /**
+     * Creates the pinger.
+     *
+     * @param threads must tolerate many blocked tasks; owned by the caller
+     */
     public EarlyPings(StateLog log, VolumeServerCalls servers, Ticker ticker, ExecutorService threads) {
         this.log = log;
         this.servers = servers;
@@ -46,7 +56,7 @@ public final class EarlyPings {
         this.threads = threads;
     }
 
-    /** Starts to follow the leadership. */
+    /** Starts listening for leadership changes. */
     public void start() {
         log.onLeadership(this::changed);
     }
@@ -64,26 +74,31 @@ public final class EarlyPings {
                 results.put(node.getId(), new Result(
                         ticker.nanos(), CompletableFuture.runAsync(() -> servers.ping(address(node), ONE_PING), threads)));
             } catch (RejectedExecutionException stopping) {
-                // Nobody waits for the others, either.
+                // Shutting down: no thread will wait for the remaining pings.
             }
         });
     }
 
-    /** The servers that the registry lists as up, in a fixed order. */
+    /** Returns the servers that the registry lists as up, in a stable order. */
     static List<RegisteredNode> registeredUp(StateLog log) {
         return log.read(state -> state.registry().nodes().stream().filter(RegisteredNode::getUp).toList());
     }
 
-    /** @throws IllegalArgumentException if it cannot be read */
+    /**
+     * Returns the node's address.
+     *
+     * @throws IllegalArgumentException if it cannot be parsed
+     */
     static ServerAddress address(RegisteredNode node) {
         return ServerAddress.parse(node.getAddress() + "." + node.getGrpcPort());
     }
 
     /**
-     * Waits for the ping that was sent to a server during the election, or sends one if there is none. The result is used once.
+     * Waits for the ping sent to a server during the election, or sends one if there is none. Each result is consumed
+     * once.
      *
-     * @throws StatusRuntimeException if the server did not answer, or refused; the status says which
-     * @throws IllegalArgumentException if its address cannot be read
+     * @throws StatusRuntimeException if the server did not respond or refused; see the status
+     * @throws IllegalArgumentException if its address cannot be parsed
      */
     void await(RegisteredNode node) throws InterruptedException {
         Result early = results.remove(node.getId());
@@ -95,7 +110,7 @@ public final class EarlyPings {
             early.answer.get();
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof StatusRuntimeException refused) throw refused;
-            // What has failed in this process says nothing about the server.
+            // A local failure reveals nothing about the server, so ping again.
             servers.ping(address(node), ONE_PING);
         }
     }

@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles reports of clients that could not write to a volume server. The master pings the server at once and removes it from
- * the topology only if it refuses connections, even if its heartbeat stream seems to be open. A server that answers or times out
- * stays, because a report alone proves nothing. Safe for all threads.
+ * Handles client reports of failed writes to a volume server. The master immediately pings the server and removes it
+ * from the topology only if it refuses connections, even when its heartbeat stream still appears open. A server that
+ * responds or times out is kept, because a report alone proves nothing. Thread-safe.
  */
 public final class FailedWriteReports implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FailedWriteReports.class);
@@ -29,12 +29,16 @@ public final class FailedWriteReports implements AutoCloseable {
     private final VolumeServerCalls servers;
     private final Ticker ticker;
     private final ExecutorService threads;
-    /** Guarded by itself. */
+    /** Guarded by its own monitor. */
     @GuardedBy("rateLimit")
     private final PingRateLimit rateLimit = new PingRateLimit(MAX_CONCURRENT, MIN_INTERVAL);
     private volatile boolean closed;
 
-    /** @param threads may hold many blocked tasks; owned by the caller */
+    /**
+     * Creates the handler.
+     *
+     * @param threads must tolerate many blocked tasks; owned by the caller
+     */
     public FailedWriteReports(LiveTopology topology, VolumeServerCalls servers, Ticker ticker, ExecutorService threads) {
         this.topology = topology;
         this.servers = servers;
@@ -42,7 +46,7 @@ public final class FailedWriteReports implements AutoCloseable {
         this.threads = threads;
     }
 
-    /** Pings the server, unless it was pinged a moment ago or is not connected. Returns at once. */
+    /** Pings the server asynchronously, unless it was pinged recently or is not connected. */
     public void report(String url) {
         SuspectNode suspect = topology.findSuspect(url).orElse(null);
         if (suspect == null || closed) return;
@@ -61,7 +65,7 @@ public final class FailedWriteReports implements AutoCloseable {
     private void ping(SuspectNode suspect) {
         try {
             ServerAddress address = VolumeServerCalls.address(suspect.location());
-            // The first failure may be that of an old connection. The second ping opens a new one.
+            // The first failure may come from a stale connection. The second ping opens a new one.
             if (refusesConnections(address) && refusesConnections(address) && !closed
                     && topology.removeSuspect(suspect, "a client reported a failed write and the server refuses connections")) {
                 LOG.warn("Removed volume server {}: a client reported a failed write and the server refuses" + " connections", address);

@@ -9,17 +9,15 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Waits until one of several servers responds, and a moment longer for the others. One server is enough to write to, and servers
- * that refuse connections do so at once. Safe for all threads.
+ * Waits for the first of several servers to respond, then briefly for the rest. One server is enough for writes, and
+ * refused connections fail immediately. Thread-safe.
  */
 final class FirstResponses {
     private final int expected;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed;
-    /** Guarded by {@link #lock}. */
     @GuardedBy("lock")
     private final Set<String> responses = new HashSet<>();
-    /** Guarded by {@link #lock}. */
     @GuardedBy("lock")
     private boolean hasReachable;
 
@@ -28,7 +26,11 @@ final class FirstResponses {
         this.changed = ticker.newCondition(lock);
     }
 
-    /** Records the first result of a server; later ones are ignored. @param isReachable true if the server may be up */
+    /**
+     * Records a server's first result and ignores later ones.
+     *
+     * @param isReachable true if the server may be up
+     */
     void add(String nodeId, boolean isReachable) {
         lock.lock();
         try {
@@ -41,10 +43,10 @@ final class FirstResponses {
     }
 
     /**
-     * Waits.
+     * Waits for responses.
      *
-     * @param longest limit for the first server that is up
-     * @param others limit for the others after that
+     * @param timeout maximum wait for the first reachable server
+     * @param gracePeriod maximum additional wait for the remaining servers
      */
     void await(Duration longest, Duration others) throws InterruptedException {
         lock.lockInterruptibly();

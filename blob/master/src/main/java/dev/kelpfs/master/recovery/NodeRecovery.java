@@ -17,25 +17,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out which volume servers of the previous leader's term are up. Those that the registry lists as up are presumed to be until their
- * heartbeat stream confirms it. A server is removed at once if it refuses connections, and after a while if it does not
- * answer. One that answers has more time to open a stream.
+ * Determines which volume servers from the previous leader's term are still up. Servers that the registry lists as up
+ * are presumed up until their heartbeat stream confirms it. A server is removed immediately if it refuses connections,
+ * and after a timeout if it does not respond. A server that responds gets more time to open its stream.
  */
 public final class NodeRecovery implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeRecovery.class);
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final Duration MAX_ROUND_TIME = PAUSE.plusSeconds(1);
-    /** Servers of Kelp reconnect at once, but when there are many, they and this master are busy with that. */
+    /** Kelp servers reconnect immediately, but in a large cluster the reconnects keep them and this master busy. */
     private static final Duration SILENT_KELP = Duration.ofSeconds(2);
     private static final Duration SILENT_FOR_EACH_SERVER = Duration.ofMillis(30);
-    /** Servers of SeaweedFS need up to 11 s; so may any server that answers but is busy. */
+    /** SeaweedFS servers take up to 11 s to reconnect, as may any server that responds but is busy. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(30);
     private static final Duration FIRST_RESPONSE_WAIT = Duration.ofMillis(100);
     private static final Duration OTHER_RESPONSES_WAIT = Duration.ofMillis(20);
-    /** Replicated volumes are written on all their servers, so all responses matter. */
+    /** Writes to a replicated volume go to all its servers, so every response matters. */
     private static final Duration REPLICATED_RESPONSES_WAIT = FIRST_RESPONSE_WAIT;
 
-    /** So many servers are pinged at once. Of a large cluster, most have connected by themselves before it is their turn. */
+    /** Number of servers pinged concurrently. In a large cluster, most have reconnected before their turn comes. */
     private static final int PINGED_TOGETHER = 50;
     private static final Duration PAUSE_BETWEEN_GROUPS = Duration.ofMillis(100);
 
@@ -44,13 +44,17 @@ public final class NodeRecovery implements AutoCloseable {
     private final EarlyPings pings;
     private final Ticker ticker;
     private final ExecutorService threads;
-    /** In the order of arrival: an order by identity hash would differ between two simulations of one seed. */
+    /** Insertion-ordered, because identity-hash order would differ between simulation runs with the same seed. */
     private final Set<Thread> pingThreads = new CopyOnWriteArraySet<>();
     private volatile boolean closed;
-    /** Used only by the thread that calls {@link #begin}. */
+    /** Confined to the thread that calls {@link #begin}. */
     private FirstResponses firstResponses;
 
-    /** @param threads may hold many blocked tasks; owned by the caller */
+    /**
+     * Creates the recovery task.
+     *
+     * @param threads must tolerate many blocked tasks; owned by the caller
+     */
     public NodeRecovery(StateLog log, LiveTopology topology, EarlyPings pings, Ticker ticker, ExecutorService threads) {
         this.log = log;
         this.topology = topology;
@@ -60,7 +64,7 @@ public final class NodeRecovery implements AutoCloseable {
         this.firstResponses = new FirstResponses(0, ticker);
     }
 
-    /** Starts to ping all servers that the registry lists as up. Does not wait. */
+    /** Starts pinging all servers that the registry lists as up. Does not block. */
     public void begin() {
         List<RegisteredNode> all = EarlyPings.registeredUp(log);
         FirstResponses responses = new FirstResponses(Math.min(all.size(), PINGED_TOGETHER), ticker);
@@ -74,8 +78,8 @@ public final class NodeRecovery implements AutoCloseable {
     }
 
     /**
-     * Waits a moment for the first responses, so that few clients are sent to a server that failed together with the last
-     * leader. Call it on the thread that called {@link #begin}.
+     * Briefly waits for the first responses, so that few clients are sent to a server that failed along with the
+     * previous leader. Must be called on the thread that called {@link #begin}.
      */
     public void awaitFirstResponses() {
         try {
@@ -86,8 +90,8 @@ public final class NodeRecovery implements AutoCloseable {
     }
 
     /**
-     * How long a server of Kelp may be silent before it counts as down. Too long, and some more writes are tried there; too short, and the
-     * files of servers that are well are not found.
+     * Returns how long a Kelp server may be unresponsive before it is considered down. If this is too long, a few more
+     * writes are attempted on a dead server; if too short, lookups fail for files on healthy servers.
      */
     static Duration longestSilence(int servers) {
         long nanos = SILENT_KELP.toNanos() + SILENT_FOR_EACH_SERVER.toNanos() * servers;
@@ -111,7 +115,7 @@ public final class NodeRecovery implements AutoCloseable {
                     return;
                 }
                 ticker.sleep(PAUSE);
-                // A pause of this master does not count as silence of the server.
+                // Do not count a pause of this master against the server.
                 Duration round = ticker.since(last);
                 waited = waited.plus(round.compareTo(MAX_ROUND_TIME) < 0 ? round : MAX_ROUND_TIME);
                 last = ticker.nanos();
@@ -124,7 +128,11 @@ public final class NodeRecovery implements AutoCloseable {
         }
     }
 
-    /** @return why the server is considered down; empty if it may be up */
+    /**
+     * Pings a server.
+     *
+     * @return why the server is considered down, or an empty string if it may be up
+     */
     private String ping(RegisteredNode node, Duration since, Duration silence) throws InterruptedException {
         try {
             pings.await(node);

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Limits pings: a server is not pinged while another ping to it is running, nor too soon after the last one, nor while too many
- * others are pinged. It has no clock or threads of its own, and is not thread-safe.
+ * Rate limiter for pings. A server is not pinged while a ping to it is in flight, too soon after the previous one, or
+ * while too many other pings are in flight. Uses no clock or threads. Not thread-safe.
  */
 final class PingRateLimit {
     private final int maxConcurrent;
@@ -21,7 +21,11 @@ final class PingRateLimit {
         this.minIntervalNanos = minInterval.toNanos();
     }
 
-    /** Records the start of a ping. @return false if the server must not be pinged now */
+    /**
+     * Records the start of a ping.
+     *
+     * @return false if the server must not be pinged now
+     */
     boolean tryStart(String nodeId, long nowNanos) {
         startTimes.values().removeIf(then -> nowNanos - then >= minIntervalNanos);
         if (active.size() >= maxConcurrent || active.contains(nodeId) || startTimes.containsKey(nodeId)) return false;

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The topology that this master will start with if it is elected: the servers that the registry lists as up, and their volumes. It follows
- * the registry while another master leads, because making it takes seconds in a large cluster. Safe for all threads.
+ * The topology this master will start with if elected: the servers that the registry lists as up, and their volumes. It
+ * is kept in sync with the registry while this master is a follower, because building it takes seconds in a large
+ * cluster. Thread-safe.
  */
 public final class StandbyTopology implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -26,9 +27,9 @@ public final class StandbyTopology implements AutoCloseable {
     private final PeriodicTask task;
 
     private final ReentrantLock lock = new ReentrantLock();
-    /** Guarded by {@link #lock}. */
+    /** Guarded by {@code lock}. */
     private LiveTopology prepared;
-    /** Guarded by {@link #lock}. The nodes that {@link #prepared} has, as they were then. */
+    /** Snapshot of the nodes last copied into {@link #prepared}. */
     @GuardedBy("lock")
     private Registry.UpNodes known = new Registry.UpNodes(this, Map.of());
 
@@ -41,7 +42,7 @@ public final class StandbyTopology implements AutoCloseable {
                 Thread.ofVirtual().name("kelp-master-standby").factory(), ticker, PAUSE, this::updateIfFollowing);
     }
 
-    /** Starts to follow the registry. */
+    /** Starts tracking the registry. */
     public void start() {
         task.start();
     }
@@ -50,7 +51,7 @@ public final class StandbyTopology implements AutoCloseable {
         if (log.leadership() instanceof Leadership.Following) update();
     }
 
-    /** Takes over what changed in the registry. */
+    /** Applies the registry changes since the last update. */
     void update() {
         lock.lock();
         try {
@@ -67,7 +68,7 @@ public final class StandbyTopology implements AutoCloseable {
         }
     }
 
-    /** Reads one server at a time, because lookups wait meanwhile. */
+    /** Copies one server at a time, because lookups are blocked during the read. */
     private void copy(String nodeId) {
         Runnable put = log.read(state -> {
             Registry registry = state.registry();
@@ -76,11 +77,14 @@ public final class StandbyTopology implements AutoCloseable {
             return registry.node(nodeId).<Runnable>map(node -> () -> prepared.putFromRegistry(node, replicas, shards)).orElse(() -> { });
         });
         put.run();
-        // A virtual thread lets others run only when it waits.
+        // Virtual threads are not preempted, so yield explicitly.
         Thread.yield();
     }
 
-    /** Gives the topology to a new term. To be called when all entries of earlier terms are in the registry. */
+    /**
+     * Hands the topology over to a new term. Call only after all entries from earlier terms have been applied to the
+     * registry.
+     */
     public LiveTopology take(LiveTopology.Listener listener) {
         lock.lock();
         try {

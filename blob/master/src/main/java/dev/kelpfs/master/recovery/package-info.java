@@ -1,6 +1,6 @@
 /**
- * Restores the volume servers that the previous leader knew: a new leader presumes that they are up, pings all at once, and
- * removes those that are down. Start at {@link dev.kelpfs.master.recovery.NodeRecovery}.
+ * Recovers the set of volume servers after a leader change: the new leader presumes the known servers are up, pings
+ * them concurrently and removes those that are down. Start at {@link dev.kelpfs.master.recovery.NodeRecovery}.
  */
 @NullMarked
 package dev.kelpfs.master.recovery;

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers which names filers have served in this cluster. Data can belong to a file whose filer is stopped, so whoever deletes
- * data that no file seems to have must know whether all names are served now. Safe for all threads.
+ * Tracks the metadata stores that filers have served in this cluster. Data can belong to a file whose filer is stopped,
+ * so anything that deletes apparently orphaned data must know whether every store is currently served. Thread-safe.
  */
 public final class FilerNames {
     private static final Logger LOG = LoggerFactory.getLogger(FilerNames.class);
@@ -37,17 +37,21 @@ public final class FilerNames {
     private final StateLog log;
     private final Supplier<List<ClusterMembers.Filer>> connected;
     private final InstantSource clock;
-    /** What was served at some time during this term, by the keys of the registry. Guarded by this. */
+    /** Registry keys of the stores served at any point during this term. */
     @GuardedBy("this")
     private final Set<String> seen = new HashSet<>();
-    /** What is being removed: a change that was read from the state before must not bring it back. Guarded by this. */
+    /** Keys being removed, which a change based on an earlier read of the state must not resurrect. */
     @GuardedBy("this")
     private final Set<String> removed = new HashSet<>();
-    /** The last change that {@link #compare} proposed. Guarded by this. */
+    /** The last change proposed by {@link #reconcile}. */
     @GuardedBy("this")
     private CompletableFuture<?> proposed = CompletableFuture.completedFuture(null);
 
-    /** @param connected the filers that are connected now */
+    /**
+     * Creates the tracker.
+     *
+     * @param connected supplies the currently connected filers
+     */
     public FilerNames(StateLog log, Supplier<List<ClusterMembers.Filer>> connected, InstantSource clock) {
         this.log = log;
         this.connected = connected;
@@ -55,9 +59,10 @@ public final class FilerNames {
     }
 
     /**
-     * Proposes to the log what is new. Call it when a filer has connected, and every few seconds, because a proposal can fail. Never waits.
+     * Proposes any registry changes to the log. Call when a filer connects, and every few seconds because proposals can
+     * fail. Never blocks.
      *
-     * @param areOthersAway whether this master has led for so long that filers that are not connected by now are away
+     * @param gracePeriodOver whether this master has been leader long enough to consider unconnected filers offline
      */
     public synchronized void compare(boolean areOthersAway) {
         Map<String, List<RegisteredFiler>> served = served();
@@ -82,12 +87,12 @@ public final class FilerNames {
         LOG.warn("Filer {} will not be tracked while offline because {} filers are already tracked;" + " check cluster.ps and remove retired filers with cluster.forget -filer=<host:port>", describe(filer), known);
     }
 
-    /** All names that were ever served, but for those that somebody removed. */
+    /** Returns all metadata stores ever served, except those removed by an operator. */
     public List<KnownNames> list() {
         List<ClusterMembers.Filer> now = connected.get();
         Map<String, List<RegisteredFiler>> served = served();
         Map<String, RegisteredFiler> known = known();
-        // Those that connected a moment ago.
+        // Include filers that have only just connected.
         served.forEach((key, filers) -> known.putIfAbsent(key, filers.getFirst()));
         List<KnownNames> all = new ArrayList<>();
         known.forEach((key, filer) -> {
@@ -97,21 +102,24 @@ public final class FilerNames {
         return all;
     }
 
-    /** The filers whose names nobody serves now, not even another filer of their group; as text. */
+    /**
+     * Returns descriptions of the filers whose metadata is not currently served, not even by another filer in their
+     * group.
+     */
     public List<String> unserved() {
         return list().stream().filter(names -> !names.getServed() && !names.getHasCopy()).map(names -> describe(names.getFiler())).toList();
     }
 
     /**
-     * Removes names that do not come back. If a filer serves them again, they are added like new ones.
+     * Removes a metadata store that is permanently gone. If a filer serves it again, it is registered as new.
      *
-     * @param filer {@code host:port} of its HTTP, or the signature of its store in hexadecimal
-     * @throws IOException with the reason if nothing is removed
+     * @param filer the filer's HTTP {@code host:port}, or its store signature in hex
+     * @throws IOException with the reason if nothing was removed
      */
     public void forget(String filer) throws IOException, InterruptedException {
         List<KnownNames> named = named(filer);
         if (named.isEmpty()) {
-            // It may have gone so soon that the change which remembers it is still to be committed.
+            // The filer may have disconnected before its registration was committed.
             awaitProposed();
             named = named(filer);
         }
@@ -164,7 +172,7 @@ public final class FilerNames {
         });
     }
 
-    /** By the keys of the registry, the filers that serve these names now. */
+    /** Returns the connected filers, grouped by the registry key of the store they serve. */
     private Map<String, List<RegisteredFiler>> served() {
         Map<String, List<RegisteredFiler>> served = new LinkedHashMap<>();
         for (ClusterMembers.Filer each : connected.get()) {
@@ -175,7 +183,7 @@ public final class FilerNames {
         return served;
     }
 
-    /** Filers of a group follow each other. Those of Kelp without a group stand alone. */
+    /** Filers in a group replicate each other's metadata. Kelp filers without a group are standalone. */
     private static boolean hasCopy(RegisteredFiler away, List<ClusterMembers.Filer> connected) {
         return !away.getGroup().isEmpty() && connected.stream().anyMatch(filer -> filer.group().equals(away.getGroup()));
     }
@@ -189,7 +197,7 @@ public final class FilerNames {
         return http(filer) + (filer.getGroup().isEmpty() ? "" : " in group " + filer.getGroup());
     }
 
-    /** Filers of SeaweedFS may give any text as their address. */
+    /** SeaweedFS filers may report arbitrary text as their address. */
     private static String http(RegisteredFiler filer) {
         try {
             return ServerAddress.parse(filer.getAddress()).http();

@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forgets servers that are down because they came back under another address, as containers do. A server is known by the ids of its
- * data directories: if connected servers have all of them, nothing is left of it. For one thread; never waits.
+ * Removes servers that appear down because they restarted under a different address, as containers do. A server is
+ * identified by the ids of its data directories: once connected servers hold all of them, its old entry is obsolete.
+ * Not thread-safe; never blocks.
  */
 public final class MovedServers {
     private static final Logger LOG = LoggerFactory.getLogger(MovedServers.class);
@@ -33,7 +34,7 @@ public final class MovedServers {
         this.clock = clock;
     }
 
-    /** Finds and forgets them. Call it every few seconds. */
+    /** Finds and removes moved servers. Call every few seconds. */
     public void check() {
         if (!last.isDone()) return;
         List<RegisteredNode> down = log.read(state -> state.registry().nodes().stream()
@@ -41,7 +42,7 @@ public final class MovedServers {
         if (down.isEmpty()) return;
         Map<String, String> holders = topology.directoryHolders();
         for (RegisteredNode node : down) {
-            // It is connected again itself, and the registry is about to hear of that.
+            // The server itself has reconnected, and the registry has not been updated yet.
             if (holders.containsValue(node.getId())) continue;
             String successor = holders.get(node.getDirectoryIds(0));
             if (successor != null && holders.keySet().containsAll(node.getDirectoryIdsList())) forget(node, successor);
@@ -53,12 +54,12 @@ public final class MovedServers {
         List<MissingVolume> missing = log.read(state -> volumes(state.registry(), node.getId(), successor, now)).stream()
                 .filter(topology::isMissed).toList();
         LOG.info("Volume server {} rejoined as {}; removing its old entry", node.getId(), successor);
-        // The log keeps this order. What fails is tried again by the next check.
+        // The log preserves this order. The next check retries any failure.
         StateCommands.changesOfRegistry(ChangeRegistry.newBuilder().addAllMissing(missing).build()).forEach(log::propose);
         last = log.propose(StateCommands.forget(node.getId()));
     }
 
-    /** Everything that the server had, as if it were missing on its successor. */
+    /** Returns all of the server's volumes as missing-volume records for its successor. */
     private static List<MissingVolume> volumes(Registry registry, String nodeId, String successor, long now) {
         return Stream.of(
                 registry.replicas(nodeId).stream().map(replica -> MissingVolume.newBuilder()

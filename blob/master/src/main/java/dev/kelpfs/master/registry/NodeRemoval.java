@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Removes volume servers from the registry when an operator has taken them away for good. Safe for all threads; waits. */
+/** Removes permanently decommissioned volume servers from the registry. Thread-safe; methods block. */
 public final class NodeRemoval {
     private static final Duration PING = Duration.ofSeconds(2);
     private static final int MAX_NAMED = 20;
@@ -42,12 +42,13 @@ public final class NodeRemoval {
     }
 
     /**
-     * Removes a server and its volumes from the registry. If it comes back, it is added like a new one, with its volumes.
+     * Removes a server and its volumes from the registry. If it reconnects, it is registered as a new server along with
+     * its volumes.
      *
-     * @param url {@code host:port} of its HTTP
-     * @param force removes it even if it responds, or if no other server that is up has some of its volumes or shards
-     * @return the number of volumes that it had, as far as known
-     * @throws IOException with the reason, and what to do, if it is not forgotten
+     * @param url the server's HTTP {@code host:port}
+     * @param force remove the server even if it responds, or if it holds volumes or shards that no live server has
+     * @return the number of volumes it was known to hold
+     * @throws IOException with the reason and a remedy if the server was not removed
      */
     public int forget(String url, boolean force) throws IOException, InterruptedException {
         RegisteredNode node = registered(url);
@@ -57,7 +58,7 @@ public final class NodeRemoval {
         if (!force) checkSafeToForget(node);
         int volumes = log.read(state -> state.registry().volumes(node.getId()));
         commit(StateCommands.forget(node.getId()));
-        // The server may have connected just now.
+        // The server may have just reconnected.
         registryUpdater.compare(node.getId());
         if (log.read(state -> state.registry().node(node.getId())).isPresent()) {
             throw new IOException("volume server " + url + " was not removed: it reconnected or is not yet marked down;" + " retry if cluster.ps shows it as down");
@@ -66,16 +67,17 @@ public final class NodeRemoval {
     }
 
     /**
-     * Gives up the volumes that a server had and does not report any more. If it reports one again, that is added like a new one.
+     * Drops the volumes that a server used to hold but no longer reports. A volume that is reported again later is
+     * registered as new.
      *
-     * @param url {@code host:port} of its HTTP
-     * @return the number of volumes
-     * @throws IOException with the reason, if the server is connected and has not reported everything yet
+     * @param url the server's HTTP {@code host:port}
+     * @return the number of volumes dropped
+     * @throws IOException if the server is connected but has not finished reporting its volumes
      */
     public int forgetMissing(String url) throws IOException, InterruptedException {
         RegisteredNode node = registered(url);
         boolean isConnected = topology.location(node.getId()).isPresent();
-        // What is given up before it is recorded as missing would be missing again a moment later.
+        // A volume dropped before it is recorded as missing would immediately be marked missing again.
         if (isConnected && !(topology.hasCompleteShards(node.getId()) && registryUpdater.isCurrent(node.getId()))) {
             throw new IOException("volume server " + url + " has just connected and its missing volumes are not known yet; retry in ten seconds");
         }
@@ -112,16 +114,16 @@ public final class NodeRemoval {
     }
 
     /**
-     * Finds a server by its address. If several are registered there, one that is down comes first: a server that got another id
-     * counts as new.
+     * Finds a server by address. If several are registered at that address, prefers one that is down, since a server
+     * whose id changed counts as new.
      */
     private static Optional<RegisteredNode> find(Registry registry, String url) {
         return registry.nodes().stream().filter(node -> node.getAddress().equals(url)).min(Comparator.comparing(RegisteredNode::getUp));
     }
 
     /**
-     * Ids of the volumes that no other server that is up has. For erasure coded volumes, the shards that no other server has are
-     * added.
+     * Returns the ids of the volumes that no other live server has. For erasure-coded volumes, also lists the shards
+     * that no other server has.
      */
     private static List<String> onlyCopies(Registry registry, String nodeId) {
         Stream<String> whole = registry.replicas(nodeId).stream()
@@ -146,7 +148,7 @@ public final class NodeRemoval {
         return registry.holders(volume).stream().anyMatch(holder -> !holder.equals(nodeId) && registry.isUp(holder));
     }
 
-    /** No server says how many shards a volume can lose, so every shard counts. */
+    /** Servers do not report how many shards a volume can lose, so every shard is treated as essential. */
     private static String onlyShards(Registry registry, RegisteredShards held) {
         int elsewhere = registry.shardHolders(held.getVolumeId()).stream()
                 .filter(holder -> !holder.equals(held.getNodeId()) && registry.isUp(holder))

@@ -36,22 +36,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies changes of the topology into the replicated registry. One thread compares the servers that changed, commits the
- * differences, and repeats this until there are none. Changes in the meantime go into the next round. Safe for all threads.
+ * Propagates topology changes to the replicated registry. A single thread diffs the changed servers against the
+ * registry and commits the differences, repeating until none remain. Changes that arrive during a round go into the
+ * next one. Thread-safe.
  */
 public final class RegistryUpdater implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RegistryUpdater.class);
-    /** Servers that are compared together. */
+    /** Maximum number of servers diffed in one round. */
     private static final int NODES_PER_ROUND = 8;
-    /** Doubled after every failure in a row. It starts short, because new volumes are not writable before the commit. */
+    /** Doubles after each consecutive failure. Starts short because new volumes are not writable until the commit. */
     private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
     private static final int MAX_NAMED = 20;
 
-    /** Waits until no id that any server reported can be given out again, not even by another leader. */
+    /** Waits until no id reported by any server can be allocated again, even by another leader. */
     @FunctionalInterface
     public interface ReportedIds {
-        /** @return false if that could not be committed now */
+        /**
+         * Waits for the commit.
+         *
+         * @return false if the ids could not be committed
+         */
         boolean areCommitted() throws InterruptedException;
     }
 
@@ -64,7 +69,6 @@ public final class RegistryUpdater implements AutoCloseable {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition workAvailable = lock.newCondition();
-    /** Guarded by {@link #lock}. */
     @GuardedBy("lock")
     private final Set<String> pending = new LinkedHashSet<>();
 
@@ -80,7 +84,7 @@ public final class RegistryUpdater implements AutoCloseable {
         worker.start();
     }
 
-    /** Schedules a comparison of a server. Quick; may be called under the topology's lock. */
+    /** Schedules a server for comparison with the registry. Fast enough to call while holding the topology lock. */
     public void compare(String nodeId) {
         lock.lock();
         try {
@@ -91,12 +95,12 @@ public final class RegistryUpdater implements AutoCloseable {
         }
     }
 
-    /** Schedules a comparison of all servers that the registry lists as up, so that missing ones are marked as down. */
+    /** Schedules a comparison of all servers that the registry lists as up, so that absent ones are marked down. */
     public void compareAllUpServers() {
         registeredUp().forEach(this::compare);
     }
 
-    /** Ids of the servers that the registry lists as up. */
+    /** Returns the ids of the servers that the registry lists as up. */
     public List<String> registeredUp() {
         return log.read(state -> state.registry().nodes().stream()
                 .filter(RegisteredNode::getUp)
@@ -104,19 +108,21 @@ public final class RegistryUpdater implements AutoCloseable {
                 .toList());
     }
 
-    /** Compares the servers with missing volumes again, which may have copies elsewhere by now, or have expired. */
+    /** Rechecks servers with missing volumes, which may have expired or gained replicas elsewhere. */
     public void compareIncompleteServers() {
         log.read(state -> state.registry().missing().stream().map(MissingVolume::getNodeId).distinct().toList()).forEach(this::compare);
     }
 
-    /** False if a change of a server is known here and not committed yet, for example that it lacks volumes. */
+    /** Returns false if the server has a known but uncommitted change, such as missing volumes. */
     boolean isCurrent(String nodeId) {
         ChangeRegistry.Builder rest = ChangeRegistry.newBuilder();
         compare(nodeId, rest);
         return isEmpty(rest);
     }
 
-    /** Ids of the servers that had volumes of a collection, and are not connected or run without these volumes. */
+    /**
+     * Returns the ids of servers that held volumes of the collection and are now disconnected or running without them.
+     */
     public List<String> disconnectedHolders(String collection) {
         List<String> holders = log.read(state -> state.registry().nodes().stream()
                 .map(RegisteredNode::getId)
@@ -129,8 +135,8 @@ public final class RegistryUpdater implements AutoCloseable {
     }
 
     /**
-     * The servers of a volume that no connected server serves. A connected server that no longer reports the volume has lost it only
-     * if it said that it deleted it.
+     * Returns the holders of a volume that no connected server serves. A connected server that stops reporting the
+     * volume remains a holder unless it reported deleting it.
      */
     public VolumeLocator.Holders holders(VolumeId volume) {
         List<String> refusing = topology.refusing(volume);
@@ -147,12 +153,12 @@ public final class RegistryUpdater implements AutoCloseable {
         return new VolumeLocator.Holders(absent, refusing, incomplete);
     }
 
-    /** Names of the collections that have volumes on servers which are not connected; sorted. */
+    /** Returns the sorted names of collections that have volumes on disconnected servers. */
     public SortedSet<String> absentCollections() {
         return absentCollections(RegistryUpdater::replicaCollections, missing -> missing.getShardBits() == 0);
     }
 
-    /** The same for erasure coded volumes. */
+    /** Like {@link #absentCollections()}, but for erasure-coded volumes. */
     public SortedSet<String> absentEcCollections() {
         return absentCollections(RegistryUpdater::shardCollections, missing -> missing.getShardBits() != 0);
     }
@@ -160,7 +166,7 @@ public final class RegistryUpdater implements AutoCloseable {
     private SortedSet<String> absentCollections(
             BiFunction<Registry, String, Stream<String>> ofNode, Predicate<MissingVolume> isSuchVolume) {
         List<String> nodes = log.read(state -> state.registry().nodes().stream().map(RegisteredNode::getId).toList());
-        // Not under the lock of the state, because the topology has its own.
+        // Runs outside the state lock, because the topology has its own lock.
         List<String> absent = nodes.stream().filter(id -> topology.location(id).isEmpty()).toList();
         return log.read(state -> Stream.concat(
                         absent.stream().flatMap(id -> ofNode.apply(state.registry(), id)),
@@ -216,13 +222,17 @@ public final class RegistryUpdater implements AutoCloseable {
         }
     }
 
-    /** @return false if it must be tried again later */
+    /**
+     * Commits the differences for the given servers.
+     *
+     * @return false if the commit must be retried later
+     */
     private boolean commit(List<String> nodeIds) throws InterruptedException {
         ChangeRegistry.Builder change = ChangeRegistry.newBuilder();
         for (String id : nodeIds) compare(id, change);
         if (isEmpty(change)) return true;
-        // Otherwise the next leader could give out keys again and write them to these volumes, before their server reports its largest
-        // key.
+        // Otherwise the next leader could reallocate keys and write them to these volumes before their server reports
+        // its largest key.
         if (change.getReplicasCount() + change.getShardsCount() > 0 && !seenIds.areCommitted()) return false;
         try {
             for (MasterCommand part : StateCommands.changesOfRegistry(change.build())) log.propose(part).get();
@@ -235,7 +245,7 @@ public final class RegistryUpdater implements AutoCloseable {
         for (String id : nodeIds) {
             ChangeRegistry.Builder rest = ChangeRegistry.newBuilder();
             compare(id, rest);
-            // Anything that still differs changed during the commit.
+            // Any remaining difference was introduced during the commit.
             if (!isEmpty(rest)) compare(id);
         }
         return true;
@@ -258,7 +268,7 @@ public final class RegistryUpdater implements AutoCloseable {
     private void compare(String nodeId, ChangeRegistry.Builder change) {
         Registration registered = log.read(state -> registration(state.registry(), nodeId));
         topology.compareWithRegistry(nodeId, registered, clock.instant().getEpochSecond(), change);
-        // A virtual thread lets others run only when it waits, and thousands of volumes take a while.
+        // Virtual threads are not preempted, and comparing thousands of volumes is slow.
         Thread.yield();
     }
 

@@ -1,5 +1,5 @@
 /**
- * Copies what heartbeats report into the replicated registry: only changes, many at a time. Start at
+ * Propagates heartbeat reports to the replicated registry as batched deltas. Start at
  * {@link dev.kelpfs.master.registry.RegistryUpdater}.
  */
 @NullMarked

@@ -30,14 +30,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repairs the replication of volumes while this master is the leader: missing replicas are restored after their server
- * was down for some time, surplus ones are removed after they were compared with the others, and copies that differ are
- * made equal. Safe for all threads.
+ * Repairs volume replication while this master is the leader. Missing replicas are restored once their server has been
+ * down for a grace period, surplus replicas are removed after being compared with the rest, and diverged replicas are
+ * reconciled. Thread-safe.
  */
 public final class AutoRepair implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AutoRepair.class);
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
-    /** Number of steps for each parallel worker between two checks. */
+    /** Number of steps per worker between two scans. */
     private static final int BATCH = 4;
 
     private final RepairSettings settings;
@@ -53,20 +53,24 @@ public final class AutoRepair implements AutoCloseable {
     private final PeriodicTask task;
 
     /**
-     * Provides the state of the cluster.
+     * A view of the cluster state.
      *
-     * @param isComplete whether all volumes have all their replicas; must be fast
-     * @param repairable the connected servers, and those volumes whose copies may need a repair
-     * @param all the same with all volumes, which takes long in a large cluster
-     * @param isAwaited whether a disconnected server has a replica of a volume
-     * @param placementDoubt why it is not certain how many replicas a volume should have; empty if it is
-     * @param pauseReason why repair is paused, because a network failure is likely; empty if it is not
+     * @param isComplete whether all volumes are fully replicated; must be fast
+     * @param repairable the connected servers and the volumes that may need repair
+     * @param all the connected servers and all volumes; slow in a large cluster
+     * @param isAwaited whether a disconnected server holds a replica of the volume
+     * @param placementDoubt why the volume's desired replica count is uncertain; empty if it is certain
+     * @param pauseReason why repair is paused on a suspected network failure; empty if not paused
      */
     public record Cluster(
             BooleanSupplier isComplete, Supplier<ClusterView> repairable, Supplier<ClusterView> all, Predicate<VolumeId> isAwaited,
             Function<VolumeId, String> placementDoubt, Supplier<Optional<String>> pauseReason) {}
 
-    /** @param random safe for all threads */
+    /**
+     * Creates the repair task.
+     *
+     * @param random must be thread-safe
+     */
     public AutoRepair(
             RepairSettings settings, Cluster cluster, RepairControl control, BooleanSupplier leads, AdminLocks locks, RpcChannels channels,
             RandomGenerator random, Ticker ticker) {
@@ -121,7 +125,7 @@ public final class AutoRepair implements AutoCloseable {
             case RepairLock.Attempt.Taken(var lock) -> {
                 try (lock) {
                     list.plan("", planned, stuck);
-                    // In batches, so that administrators can get the lock in between.
+                    // Work in batches so that administrators can acquire the lock in between.
                     List<VolumeStep> batch = order.due().stream().limit((long) settings.parallel() * BATCH).toList();
                     Reporter reporter = new Reporter();
                     runner.run(batch, step -> control.mayBegin(list, step.volume().id()), () -> lock.isHeld() && leads.getAsBoolean(),
@@ -132,18 +136,18 @@ public final class AutoRepair implements AutoCloseable {
         }
     }
 
-    /** Why nothing is repaired now; empty if it is. */
+    /** Returns why repair is paused, or an empty string if it is not. */
     private String pauseReason() {
         return control.told().pauseReason().or(cluster.pauseReason).orElse("");
     }
 
-    /** Nothing is deleted while it is uncertain how many replicas there should be. */
+    /** Blocks deletions while the desired replica count is uncertain. */
     private VolumeStep withoutDoubt(VolumeStep step) {
         String doubt = step instanceof VolumeStep.Trim ? cluster.placementDoubt.apply(step.volume().id()) : "";
         return doubt.isEmpty() ? step : new VolumeStep.Stuck(step.volume(), doubt);
     }
 
-    /** The step, or one to another server if earlier ones have failed and there is one. */
+    /** Redirects the step to a different server if earlier targets failed and an alternative exists. */
     private VolumeStep withAnotherTarget(ClusterView now, VolumeStep step) {
         Set<ServerAddress> failed = schedule.failedTargets(step.volume().id());
         if (failed.isEmpty()) return step;
@@ -151,7 +155,7 @@ public final class AutoRepair implements AutoCloseable {
                 .filter(other -> !(other instanceof VolumeStep.Stuck)).findFirst().orElse(step);
     }
 
-    /** Makes copies equal that differ although nobody writes there. */
+    /** Reconciles replicas that differ even though they are not being written to. */
     private void compareCopies() throws InterruptedException {
         RepairOrder<ReplicatedVolume> order = new RepairOrder<>(comparison.find(cluster.all.get()), List.<ReplicatedVolume>of())
                 .instructed(ReplicatedVolume::id, list.first(), _ -> false);
@@ -181,14 +185,14 @@ public final class AutoRepair implements AutoCloseable {
         }
     }
 
-    /** Stops the repair; running calls are cancelled. */
+    /** Stops repairing and cancels in-flight calls. */
     @Override
     public void close() {
         task.stop();
     }
 
     private final class Reporter implements PlanRunner.Observer {
-        /** Volumes whose repair an administrator broke off. */
+        /** Volumes whose repair an administrator cancelled. */
         private final Set<VolumeId> cancelled = ConcurrentHashMap.newKeySet();
 
         @Override

@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Compares the digests of all copies from time to time. Copies that differ in the same way twice are not being written: they are made
- * equal. Volumes with a copy on a server of SeaweedFS are left out, because it has no digests. Used by one thread.
+ * Periodically compares the digests of all replicas. Replicas that show the same difference twice in a row are not
+ * being written to, and are reconciled. Volumes with a replica on a SeaweedFS server are skipped, because SeaweedFS has
+ * no digests. Not thread-safe.
  */
 final class CopyComparison {
     private static final Duration MAX_INTERVAL = Duration.ofMinutes(5);
@@ -32,12 +33,12 @@ final class CopyComparison {
     private final Duration interval;
     private long lastNanos;
 
-    /** Digests by server, of the volumes whose copies differed the last time. */
+    /** Per-server digests of the volumes whose replicas differed in the last scan. */
     private Map<VolumeId, Map<ServerAddress, VolumeDigest>> different = Map.of();
-    /** Volumes that could not be made equal, with the reason. They are tried again when a copy has changed. */
+    /** Volumes that could not be reconciled, with the reason. They are retried when a replica changes. */
     private final Map<VolumeId, Failure> failures = new TreeMap<>();
 
-    /** Digests by server, of volumes whose copies are equal although their digests differ. */
+    /** Per-server digests of volumes whose replicas are in sync although their digests differ. */
     private final Map<VolumeId, Map<ServerAddress, VolumeDigest>> equal = new HashMap<>();
 
     private record Failure(Map<ServerAddress, VolumeDigest> state, String reason) {}
@@ -54,7 +55,7 @@ final class CopyComparison {
         return ticker.since(lastNanos).compareTo(interval) >= 0;
     }
 
-    /** Finds the volumes whose copies have to be made equal. Blocks while it asks all servers that have copies. */
+    /** Returns the volumes whose replicas need reconciling. Blocks while querying every server that holds replicas. */
     List<ReplicatedVolume> find(ClusterView cluster) {
         lastNanos = ticker.nanos();
         Map<ServerAddress, Optional<Map<VolumeId, VolumeDigest>>> known = new HashMap<>();
@@ -80,7 +81,7 @@ final class CopyComparison {
         return found;
     }
 
-    /** Gives each copy the files and deletions that it lacks. */
+    /** Applies the missing files and deletions to each replica. */
     CopyReconciler.Result reconcile(ReplicatedVolume volume) {
         Map<ServerAddress, VolumeDigest> state = different.getOrDefault(volume.id(), Map.of());
         try {
@@ -96,7 +97,7 @@ final class CopyComparison {
         }
     }
 
-    /** Volumes whose copies still differ, a sentence each. */
+    /** Returns one message for each volume whose replicas still differ. */
     List<String> stuck() {
         return failures.values().stream().map(Failure::reason).toList();
     }

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Settings of the automatic erasure coding by the leading master.
+ * Settings for automatic erasure coding by the leader.
  *
- * @param collections ratio by name of the collection; empty to disable it; {@code *} for all others
- * @param fullPercent minimum size of a volume, in percent of the size limit
- * @param quietFor how long a volume must not have changed
+ * @param collections shard ratio by collection name, with {@code *} as the default; empty to disable encoding
+ * @param fullPercent minimum volume size, as a percentage of the size limit
+ * @param quietFor how long a volume must have been unmodified
  */
 public record EncodingSettings(Map<String, ShardRatio> collections, double fullPercent, Duration quietFor) {
     public static final EncodingSettings OFF = new EncodingSettings(Map.of(), 95, Duration.ofHours(1));
@@ -22,7 +22,7 @@ public record EncodingSettings(Map<String, ShardRatio> collections, double fullP
         collections = Map.copyOf(collections);
     }
 
-    /** The policy that selects the volumes; empty if disabled. */
+    /** Returns the volume selection policy, or empty if encoding is disabled. */
     Optional<EncodingPolicy> policy() {
         if (collections.isEmpty()) return Optional.empty();
         return Optional.of(new EncodingPolicy(

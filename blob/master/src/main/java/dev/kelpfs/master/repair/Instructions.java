@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What administrators told the masters about the repairs that these do by themselves. Immutable.
+ * Administrator overrides for automatic repair. Immutable.
  *
- * @param message as the masters' state has it
- * @param postponed until when each volume is left alone, in seconds since 1970
+ * @param message the overrides as stored in the replicated state
+ * @param postponed the time until which each volume's repair is postponed, in seconds since the epoch
  */
 record Instructions(RepairInstructions message, Map<VolumeId, Long> postponed) {
     static Instructions of(RepairInstructions message) {
@@ -23,7 +23,7 @@ record Instructions(RepairInstructions message, Map<VolumeId, Long> postponed) {
         return new Instructions(message, Map.copyOf(postponed));
     }
 
-    /** Why nothing is repaired; empty if that is not paused. */
+    /** Returns why repairs are paused, or empty if they are not. */
     Optional<String> pauseReason() {
         if (message.getPausedEpochSeconds() == 0) return Optional.empty();
         return Optional.of("all repairs paused by " + message.getPausedBy() + " at " + Instant.ofEpochSecond(message.getPausedEpochSeconds()) + "; resume with cluster.repairs -resume");
@@ -37,7 +37,11 @@ record Instructions(RepairInstructions message, Map<VolumeId, Long> postponed) {
         return postponed.getOrDefault(volume, 0L) > nowEpochSeconds;
     }
 
-    /** The speed limit of each copy. @param usual for masters that were told nothing */
+    /**
+     * Returns the rate limit for each copy.
+     *
+     * @param defaultRate the limit to use if there is no override
+     */
     long bytesPerSecond(long usual) {
         return message.getBytesPerSecond() == 0 ? usual : message.getBytesPerSecond();
     }
@@ -54,7 +58,10 @@ record Instructions(RepairInstructions message, Map<VolumeId, Long> postponed) {
         return message.toBuilder().setBytesPerSecond(bytesPerSecond).build();
     }
 
-    /** Leaves a volume alone until some time; 0 for no longer. What is over is forgotten. */
+    /**
+     * Postpones a volume's repair until the given time, or clears the postponement if that is 0. Also drops expired
+     * entries.
+     */
     RepairInstructions postponed(VolumeId volume, long untilEpochSeconds, long nowEpochSeconds) {
         RepairInstructions.Builder changed = message.toBuilder().clearPostponed();
         message.getPostponedList().stream()

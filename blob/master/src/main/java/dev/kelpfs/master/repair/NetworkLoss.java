@@ -6,20 +6,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Distinguishes failed servers from a failed network: if many servers are lost at once, they will probably return
- * together, and copying all their volumes would only load the others. Pure.
+ * Distinguishes server failures from a network partition. Servers that are lost together will probably return together,
+ * so re-replicating all their volumes would only add load to the rest. Stateless.
  */
 public final class NetworkLoss {
-    /** Repair is paused if more than 1/3 of the servers are lost. */
+    /** Repair is paused if more than a third of the servers are down. */
     private static final int PART = 3;
 
     private NetworkLoss() {}
 
     /**
-     * Why repair is paused now; empty if it is not.
+     * Returns why repair should be paused, or empty if it should not.
      *
-     * @param up data center of each connected server
-     * @param down data center of each lost server
+     * @param up the data center of each connected server
+     * @param down the data center of each lost server
      */
     public static Optional<String> pauseReason(Collection<String> up, Collection<String> down) {
         int all = up.size() + down.size();

@@ -6,12 +6,13 @@ import dev.kelpfs.repair.plan.VolumeStep;
 import java.util.function.Supplier;
 
 /**
- * The repair of one volume, for administrators.
+ * A planned repair of one volume, as shown to administrators.
  *
- * @param source of the copy that is made, and {@code target}: ids of servers; empty if there is no copy, or more than one
- * @param bytes to be copied; 0 if that is not known
- * @param isShort it only gives copies the files that they lack, which is not put off: until then, some readers would not find them
- * @param text the problem and what is done about it; made only if somebody looks, as there may be very many
+ * @param source id of the server to copy from; this and {@code target} are empty unless there is exactly one copy
+ * @param bytes number of bytes to copy; 0 if unknown
+ * @param isShort whether the repair only adds missing files to replicas; such repairs cannot be postponed, because some
+ *     reads would miss those files in the meantime
+ * @param text describes the problem and the action; built lazily, since there may be very many repairs
  */
 record PlannedRepair(VolumeId volume, String source, String target, long bytes, boolean isShort, Supplier<String> text) {
     static PlannedRepair of(VolumeStep step) {

@@ -19,12 +19,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * What administrators see of the repairs of the leading master, and what they change about them. All but the order is part of the masters'
- * state, so it holds after a restart and for the next leader, too. Safe for all threads.
+ * Lets administrators inspect and control the leader's repairs. Everything except the ordering is kept in the
+ * replicated state, so it survives restarts and leader changes. Thread-safe.
  */
 public final class RepairControl {
     private static final Duration LONGEST_PAUSE = Duration.ofDays(7);
-    /** A server notices within a moment that nobody wants a copy any more. */
+    /** Generous, since a server quickly notices that a copy has been cancelled. */
     private static final Duration CANCEL_LIMIT = Duration.ofSeconds(20);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
     private static final int LONGEST_NAME = 200;
@@ -46,7 +46,7 @@ public final class RepairControl {
         this.shards = new RepairList("Erasure-coded volumes", notYet, ticker, clock);
     }
 
-    /** What is repaired now, what waits, and what has ended: copies, then shards. */
+    /** Returns the running, queued and finished repairs, first for replicas and then for shards. */
     public List<AutomaticRepair> status() {
         Instructions told = told();
         return Stream.of(copies, shards).map(list -> list.status(told)).toList();
@@ -56,14 +56,14 @@ public final class RepairControl {
         return Instructions.of(log.read(state -> state.repairs()));
     }
 
-    /** Whether a repair that is due may begin at this moment. */
+    /** Returns whether a due repair may start now. */
     boolean mayBegin(RepairList list, VolumeId volume) {
         Instructions told = told();
         return !told.isPaused() && list.mayBegin(volume)
                 && (list.first().contains(volume) || !told.isPostponed(volume, clock.instant().getEpochSecond()));
     }
 
-    /** The same for what is short, which nobody puts off. */
+    /** Like {@link #mayStart}, but for short repairs, which cannot be postponed. */
     boolean mayBeginShort(RepairList list, VolumeId volume) {
         return !told().isPaused() && list.mayBegin(volume);
     }
@@ -75,10 +75,10 @@ public final class RepairControl {
     }
 
     /**
-     * Makes a change that an administrator wants. Waits until it is in effect.
+     * Applies an administrator's change and waits until it takes effect.
      *
-     * @return what is in effect now, as a sentence
-     * @throws IOException with the reason, if nothing was changed
+     * @return a message describing the new state
+     * @throws IOException with the reason if nothing was changed
      */
     public String change(ChangeRepairsRequest request) throws IOException, InterruptedException {
         return switch (request.getChangeCase()) {
@@ -128,7 +128,10 @@ public final class RepairControl {
         throw new IOException("volume " + volume + " has no pending repair; run cluster.repairs to list pending repairs");
     }
 
-    /** Whoever wants a repair first does not want the next one of this volume to wait, either: it would have lost another copy. */
+    /**
+     * Clears the postponement of a prioritized volume, so that its next repair, which would mean another lost replica,
+     * is not delayed either.
+     */
     private void endPostponement(VolumeId volume) throws IOException {
         long now = clock.instant().getEpochSecond();
         if (told().isPostponed(volume, now)) commit(told -> told.postponed(volume, 0, now));

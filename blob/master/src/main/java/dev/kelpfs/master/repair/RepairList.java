@@ -19,7 +19,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What repairs of one kind run, wait and have ended, for administrators. Safe for all threads. */
+/** Tracks the running, queued and finished repairs of one kind, for display to administrators. Thread-safe. */
 final class RepairList {
     private static final Logger LOG = LoggerFactory.getLogger(RepairList.class);
     private static final int REMEMBERED = 50;
@@ -29,14 +29,13 @@ final class RepairList {
     private final Ticker ticker;
     private final InstantSource clock;
 
-    // Guarded by this.
     @GuardedBy("this")
     private String paused;
     @GuardedBy("this")
     private List<String> stuck = List.of();
     @GuardedBy("this")
     private Map<VolumeId, PlannedRepair> waiting = Map.of();
-    /** Of those that wait, the ones that an administrator wants before all others. */
+    /** Queued repairs that an administrator has prioritized. */
     private final Set<VolumeId> first = new LinkedHashSet<>();
     @GuardedBy("this")
     private final Map<VolumeId, Running> running = new LinkedHashMap<>();
@@ -56,7 +55,12 @@ final class RepairList {
         }
     }
 
-    /** @param what is repaired, as a title @param notYet why nothing is repaired before the first plan */
+    /**
+     * Creates an empty list.
+     *
+     * @param title the kind of repair, as a heading
+     * @param initialPauseReason the pause reason reported until the first plan
+     */
     RepairList(String what, String notYet, Ticker ticker, InstantSource clock) {
         this.what = what;
         this.paused = notYet;
@@ -65,11 +69,11 @@ final class RepairList {
     }
 
     /**
-     * Takes a new plan. Nothing runs at that moment.
+     * Installs a new plan. No repair is running when this is called.
      *
-     * @param reason why nothing is repaired now; empty if it is
-     * @param planned in the order in which they begin
-     * @param problems that need an administrator, a sentence each
+     * @param reason why repair is paused; empty if it is not
+     * @param planned the repairs, in start order
+     * @param problems one message for each problem that needs an administrator
      */
     synchronized void plan(String reason, List<PlannedRepair> planned, List<String> problems) {
         if (!reason.equals(paused)) LOG.info("{}: repair {}", what, reason.isEmpty() ? "resumed" : "paused: " + reason);
@@ -81,53 +85,70 @@ final class RepairList {
         first.retainAll(waiting.keySet());
     }
 
-    /** @param cancellation empty for short ones */
+    /**
+     * Marks a repair as running.
+     *
+     * @param cancellation empty for short repairs
+     */
     synchronized void begin(PlannedRepair repair, Optional<Cancellation> cancellation) {
         waiting.remove(repair.volume());
         first.remove(repair.volume());
         running.put(repair.volume(), new Running(repair, cancellation, ticker.nanos()));
     }
 
-    /** @param bytes how many were copied since it began */
+    /**
+     * Updates a repair's progress.
+     *
+     * @param bytes total bytes copied so far
+     */
     synchronized void progress(VolumeId volume, long bytes) {
         Running known = running.get(volume);
         if (known != null) known.copied = bytes;
     }
 
-    /** @param text the result, or why it failed @return how it ended */
+    /**
+     * Marks a repair as finished.
+     *
+     * @param text the result or failure reason
+     * @return the final state
+     */
     synchronized RepairState end(VolumeId volume, boolean isDone, String text) {
         Running known = running.remove(volume);
         boolean isCancelled = known != null && known.cancellation.filter(Cancellation::isCancelled).isPresent();
         RepairState state = isDone ? RepairState.REPAIR_DONE : isCancelled ? RepairState.REPAIR_CANCELLED : RepairState.REPAIR_FAILED;
         VolumeRepair.Builder entry = known == null ? VolumeRepair.newBuilder().setVolumeId(volume.bits()) : message(known);
-        // What servers say about the call that was broken off is no news.
+        // Server errors caused by the cancellation are not worth showing.
         ended.addFirst(entry.setState(state).setText(isCancelled && !isDone ? entry.getText() : text)
                 .setEpochSeconds(clock.instant().getEpochSecond()).build());
         if (ended.size() > REMEMBERED) ended.removeLast();
         return state;
     }
 
-    /** The volumes that an administrator wants before all others. */
+    /** Returns the volumes that an administrator has prioritized. */
     synchronized Set<VolumeId> first() {
         return Set.copyOf(first);
     }
 
-    /** False while others come first. */
+    /** Returns false while other volumes have priority. */
     synchronized boolean mayBegin(VolumeId volume) {
         return first.isEmpty() || first.contains(volume);
     }
 
-    /** Has a volume repaired before all others. @return false if it does not wait for a repair */
+    /**
+     * Moves a volume to the front of the queue.
+     *
+     * @return false if the volume has no pending repair
+     */
     synchronized boolean hurry(VolumeId volume) {
         return waiting.containsKey(volume) && (first.add(volume) || first.contains(volume));
     }
 
-    /** Takes that back. */
+    /** Undoes {@link #prioritize}. */
     synchronized void endHurry(VolumeId volume) {
         first.remove(volume);
     }
 
-    /** Whether nothing is repaired now. */
+    /** Returns whether repair is paused. */
     synchronized boolean isHeld() {
         return !paused.isEmpty();
     }
@@ -140,7 +161,7 @@ final class RepairList {
         return running.containsKey(volume);
     }
 
-    /** Whether the repair that runs or waits is one that is not put off. */
+    /** Returns whether the volume's running or queued repair is a short one, which cannot be postponed. */
     synchronized boolean isShort(VolumeId volume) {
         Running known = running.get(volume);
         PlannedRepair repair = known == null ? waiting.get(volume) : known.repair;
@@ -151,12 +172,12 @@ final class RepairList {
         return running.size();
     }
 
-    /** Breaks off a repair that runs, if it is one that can be. */
+    /** Returns the cancellation handle of a running repair, if it can be cancelled. */
     synchronized Optional<Cancellation> cancellation(VolumeId volume) {
         return Optional.ofNullable(running.get(volume)).flatMap(known -> known.cancellation);
     }
 
-    /** How the last repair of a volume ended. */
+    /** Returns the outcome of the volume's most recent repair. */
     synchronized Optional<VolumeRepair> lastEnded(VolumeId volume) {
         return ended.stream().filter(repair -> repair.getVolumeId() == volume.bits()).findFirst();
     }

@@ -7,11 +7,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the admin lock while the master repairs volumes, so that no administrator changes the cluster at the same time.
- * Renewed by its own thread until it is closed. Safe for all threads.
+ * Holds the admin lock while the master repairs volumes, to exclude concurrent administrative changes. A dedicated
+ * thread renews the lease until the lock is closed. Thread-safe.
  */
 final class RepairLock implements AutoCloseable {
-    /** The name of the lock that shells use. */
+    /** The lock name that shells use. */
     private static final String NAME = "shell";
     private static final String CLIENT = "the master leader";
     private static final Duration RENEW_AFTER = Duration.ofSeconds(3);
@@ -27,11 +27,15 @@ final class RepairLock implements AutoCloseable {
         lease.set(first);
     }
 
-    /** The result of an attempt to take the lock. */
+    /** The result of an attempt to acquire the lock. */
     sealed interface Attempt {
         record Taken(RepairLock lock) implements Attempt {}
 
-        /** @param holder the holder and its current activity */
+        /**
+         * The lock is not available.
+         *
+         * @param holder the holder and its current activity
+         */
         record Refused(String holder) implements Attempt {}
     }
 
@@ -48,7 +52,10 @@ final class RepairLock implements AutoCloseable {
         };
     }
 
-    /** False also while a renewal is late, as another client could take the lock then. */
+    /**
+     * Returns whether the lease is still valid. Also false while a renewal is overdue, since another client could then
+     * acquire the lock.
+     */
     boolean isHeld() {
         AdminLocks.Outcome.Leased held = lease.get();
         return held != null && locks.isHeld(NAME, held);
@@ -62,7 +69,7 @@ final class RepairLock implements AutoCloseable {
                         locks.lease(NAME, CLIENT, "restoring volume replicas", held.token(), held.sinceEpochNanos());
                 if (renewed instanceof AdminLocks.Outcome.Leased now) {
                     if (now.continues(held) && lease.compareAndSet(held, now)) continue;
-                    // Another client had the lock in between, or this was closed.
+                    // Another client held the lock in between, or this lock was closed.
                     locks.release(NAME, now.token(), now.sinceEpochNanos());
                 }
                 lease.compareAndSet(held, null);

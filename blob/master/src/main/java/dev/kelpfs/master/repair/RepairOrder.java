@@ -9,10 +9,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Repairs in the order in which they begin.
+ * Repairs in start order.
  *
- * @param due to begin now
- * @param later not due yet, or postponed
+ * @param due repairs to start now
+ * @param later repairs that are postponed or not yet due
  */
 record RepairOrder<T>(List<T> due, List<T> later) {
     RepairOrder {
@@ -20,7 +20,10 @@ record RepairOrder<T>(List<T> due, List<T> later) {
         later = List.copyOf(later);
     }
 
-    /** The same as administrators want it: some volumes first, whatever they wait for, and others not now. Pure. */
+    /**
+     * Returns this order with administrator overrides applied: prioritized volumes come first even if not yet due, and
+     * postponed volumes are deferred.
+     */
     RepairOrder<T> instructed(Function<T, VolumeId> volume, Set<VolumeId> first, Predicate<VolumeId> isPostponed) {
         List<T> now = new ArrayList<>();
         List<T> notNow = new ArrayList<>();

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Decides which steps of a plan are due: those whose reason has lasted long enough. Keeps only since when each volume
- * needs its step, and which steps have failed. Used by one thread.
+ * Decides which steps of a plan are due, meaning their cause has persisted long enough. Tracks only how long each
+ * volume has needed its step and which steps have failed. Not thread-safe.
  */
 final class RepairSchedule {
     private static final long FIRST_PAUSE_NANOS = Duration.ofSeconds(30).toNanos();
@@ -25,20 +25,26 @@ final class RepairSchedule {
     private final Map<VolumeId, Failure> failures = new HashMap<>();
     private Map<VolumeId, Wait> waiting = new HashMap<>();
 
-    /** @param kind another kind of step restarts the wait */
+    /**
+     * A step's grace period.
+     *
+     * @param kind the step type; a different type restarts the wait
+     */
     private record Wait(Class<? extends VolumeStep> kind, long sinceNanos) {}
 
     /**
-     * @param count failures in a row, the last of them {@code atNanos}
-     * @param targets servers that did not get the copy
+     * A volume's failure history.
+     *
+     * @param count number of consecutive failures, the latest at {@code atNanos}
+     * @param targets servers to which the copy failed
      */
     private record Failure(int count, long atNanos, Set<ServerAddress> targets) {}
 
     /**
-     * The decision on a plan.
+     * The scheduling decision for a plan.
      *
-     * @param due steps to run, the most urgent first
-     * @param later steps that are not due yet
+     * @param due steps to run, most urgent first
+     * @param later steps that are not yet due
      * @param stuck volumes that need an administrator
      */
     record Decision(List<VolumeStep> due, List<VolumeStep> later, List<VolumeStep.Stuck> stuck) {
@@ -54,7 +60,7 @@ final class RepairSchedule {
     }
 
     /**
-     * Decides on a new plan.
+     * Schedules a new plan.
      *
      * @param isAwaited true for volumes with a replica on a disconnected server
      */
@@ -82,7 +88,7 @@ final class RepairSchedule {
         return new Decision(due, later, stuck);
     }
 
-    /** Records the result of a step. Failed steps are retried with increasing delays. */
+    /** Records the result of a step. Failed steps are retried with exponential backoff. */
     void ended(VolumeStep step, boolean done, long nowNanos) {
         if (done) {
             failures.remove(step.volume().id());
@@ -94,7 +100,7 @@ final class RepairSchedule {
         failures.put(step.volume().id(), new Failure(before.count + 1, nowNanos, targets));
     }
 
-    /** Servers that could not take a copy of the volume, since the last step that succeeded. */
+    /** Returns the servers that failed to take a replica of the volume since its last successful step. */
     Set<ServerAddress> failedTargets(VolumeId volume) {
         Failure last = failures.get(volume);
         return last == null ? Set.of() : last.targets;
@@ -107,7 +113,7 @@ final class RepairSchedule {
         return nowNanos - last.atNanos < pause;
     }
 
-    /** Resets the waits, because volumes were not checked for some time. */
+    /** Restarts all grace periods, because volumes have not been scanned for a while. */
     void forget() {
         waiting = new HashMap<>();
     }

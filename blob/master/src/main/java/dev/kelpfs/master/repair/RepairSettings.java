@@ -3,17 +3,17 @@ package dev.kelpfs.master.repair;
 import java.time.Duration;
 
 /**
- * Settings of the automatic repair.
+ * Settings for automatic repair.
  *
- * @param after how long a server may be down before its replicas are created elsewhere; zero to disable automatic
+ * @param after how long a server may be down before its replicas are recreated elsewhere; zero disables automatic
  *     repair
- * @param bytesPerSecond rate limit of one copy; 0 for that of the target server
- * @param parallel number of volumes repaired at the same time
+ * @param bytesPerSecond rate limit per copy; 0 uses the target server's limit
+ * @param parallel number of volumes repaired concurrently
  */
 public record RepairSettings(Duration after, long bytesPerSecond, int parallel) {
     public static final RepairSettings DEFAULT = new RepairSettings(Duration.ofMinutes(15), 0, 4);
 
-    /** A problem may be temporary: volumes that are being created, servers that are connecting. */
+    /** Allows for transient states, such as volumes being created or servers connecting. */
     private static final Duration MAX_SETTLE_TIME = Duration.ofMinutes(1);
 
     public RepairSettings {
@@ -26,7 +26,7 @@ public record RepairSettings(Duration after, long bytesPerSecond, int parallel) 
         return !after.isZero();
     }
 
-    /** How long a problem must last that no missing server explains. */
+    /** Returns the grace period for problems that are not explained by a down server. */
     Duration settling() {
         return after.compareTo(MAX_SETTLE_TIME) < 0 ? after : MAX_SETTLE_TIME;
     }

@@ -31,17 +31,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repairs erasure-coded volumes while this master is the leader: lost shards are rebuilt after their server was down
- * for some time; duplicate shards, and replicas that are older than the shards, are deleted. If configured, it also
- * encodes volumes. Safe for all threads.
+ * Repairs erasure-coded volumes while this master is the leader. Lost shards are rebuilt once their server has been
+ * down for a grace period; duplicate shards and replicas older than the shards are deleted. Also encodes volumes if
+ * configured to. Thread-safe.
  */
 public final class ShardRepair implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ShardRepair.class);
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
-    /** Limits how often all volumes are checked for encoding. */
+    /** Maximum interval between scans for volumes to encode. */
     private static final Duration MAX_ENCODING_INTERVAL = Duration.ofMinutes(1);
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(10);
-    /** Number of tasks before the admin lock is released, so that administrators can get it. */
+    /** Number of tasks to run before releasing the admin lock, so that administrators can acquire it. */
     private static final int BATCH = 4;
 
     private final RepairSettings settings;
@@ -56,17 +56,20 @@ public final class ShardRepair implements AutoCloseable {
     private final RepairControl control;
     private final RepairList list;
 
-    /** Of {@link #task} alone, like the next: since when each piece of work is known, and when it last failed. */
+    /**
+     * When each task was first seen; the next field records when it last failed. Both are confined to the {@link #task}
+     * thread.
+     */
     private final Map<ShardTask.Key, Long> sinceNanos = new HashMap<>();
     private final Map<ShardTask.Key, Long> failedNanos = new HashMap<>();
     private long encodingNanos;
 
     /**
-     * Provides the state of the cluster.
+     * A view of the cluster state.
      *
-     * @param isComplete whether each shard exists once and no erasure-coded volume has replicas; must be fast
-     * @param pauseReason why repair is paused, because a network failure is likely; empty if it is not
-     * @param sizeLimitBytes size limit of volumes
+     * @param isComplete whether each shard exists exactly once and no erasure-coded volume has replicas; must be fast
+     * @param pauseReason why repair is paused on a suspected network failure; empty if not paused
+     * @param sizeLimitBytes the volume size limit
      */
     public record Cluster(
             BooleanSupplier isComplete, Supplier<EcCluster> view, Supplier<Optional<String>> pauseReason, long sizeLimitBytes,
@@ -131,7 +134,7 @@ public final class ShardRepair implements AutoCloseable {
             list.plan(paused, planned, plan.stuck());
             return;
         }
-        // While an administrator encodes a volume, its replicas are still needed.
+        // A volume's replicas are still needed while an administrator is encoding it.
         switch (RepairLock.take(locks, ticker)) {
             case RepairLock.Attempt.Refused(var holder) -> list.plan("admin lock is held by " + holder, planned, plan.stuck());
             case RepairLock.Attempt.Taken(var lock) -> {
@@ -175,7 +178,7 @@ public final class ShardRepair implements AutoCloseable {
         EcCluster now = context.master().cluster();
         VolumeShards volume = now.coded().get(task.volume());
         switch (task.kind()) {
-            // If the shards of a volume are complete, encoding it only verifies them and deletes the replicas.
+            // If a volume already has all its shards, encoding only verifies them and deletes the replicas.
             case REMOVE_PLAIN, ENCODE -> {
                 if (now.plain().containsKey(task.volume())) new VolumeEncoding(context, task.volume(), task.ratio()).run();
             }
@@ -190,7 +193,7 @@ public final class ShardRepair implements AutoCloseable {
         }
     }
 
-    /** Stops the repair; running calls are cancelled. */
+    /** Stops repairing and cancels in-flight calls. */
     @Override
     public void close() {
         task.stop();

@@ -14,23 +14,23 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A task of the leading master for an erasure-coded volume, or for one to be encoded.
+ * A task that the leader runs on an erasure-coded volume or a volume to be encoded.
  *
- * @param ratio by which it is encoded, or was
+ * @param ratio the volume's existing or intended shard ratio
  */
 record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
     enum Kind {
         /** Rebuild lost shards. */
         REBUILD,
-        /** Delete duplicate shards and those of an earlier encoding. */
+        /** Delete duplicate shards and shards from an earlier encoding. */
         REMOVE_SURPLUS,
-        /** Delete replicas of servers that were down during the encoding, or that an interrupted encoding has left. */
+        /** Delete replicas left on servers that were down during encoding, or left by an interrupted encoding. */
         REMOVE_PLAIN,
-        /** Encode a volume that the policy has selected. */
+        /** Encode a volume selected by the policy. */
         ENCODE
     }
 
-    /** The same task, whatever the reason says by now. */
+    /** Identifies a task regardless of its reason text. */
     record Key(Kind kind, VolumeId volume) {}
 
     Key key() {
@@ -38,14 +38,14 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
     }
 
     /**
-     * All tasks.
+     * The planned work.
      *
-     * @param tasks the most urgent first
-     * @param stuck what needs an administrator, a sentence each
+     * @param tasks the tasks, most urgent first
+     * @param stuck one message for each problem that needs an administrator
      */
     record Plan(List<ShardTask> tasks, List<String> stuck) {}
 
-    /** Plans all tasks. Pure. */
+    /** Plans all tasks. Has no side effects. */
     static Plan plan(EcCluster cluster, Optional<EncodingPolicy> policy, long sizeLimitBytes, long nowEpochSeconds) {
         List<ShardTask> rebuilds = new ArrayList<>();
         List<ShardTask> others = new ArrayList<>();

@@ -28,9 +28,9 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
 /**
- * Operations for administrators and volume servers: deleting collections, vacuuming, marking volumes read-only, and locking.
- * Methods may wait. They throw {@link StatusRuntimeException} with the reason if the operation did not take full effect. Safe
- * for all threads.
+ * Operations for administrators and volume servers: deleting collections, vacuuming, marking volumes read-only and
+ * locking. Methods may block, and throw {@link StatusRuntimeException} with the reason if the operation did not fully
+ * succeed. Thread-safe.
  */
 public final class AdminOperations {
     private final LiveTopology topology;
@@ -48,7 +48,7 @@ public final class AdminOperations {
         this.locks = locks;
     }
 
-    /** Deletes a collection. An unknown one counts as success, because it does not exist afterwards. */
+    /** Deletes a collection. Deleting an unknown collection succeeds. */
     CollectionDeleteResponse deleteCollection(CollectionDeleteRequest request) throws InterruptedException {
         return switch (collections.remove(request.getName())) {
             case CollectionRemover.Result.Removed _ -> CollectionDeleteResponse.getDefaultInstance();
@@ -82,7 +82,10 @@ public final class AdminOperations {
         return EnableVacuumResponse.getDefaultInstance();
     }
 
-    /** Marks a volume as the volume server has already done. An unknown volume or server is therefore no error. */
+    /**
+     * Records a read-only change that the volume server has already made, so an unknown volume or server is not an
+     * error.
+     */
     VolumeMarkReadonlyResponse markReadOnly(VolumeMarkReadonlyRequest request) {
         topology.markReadOnly(
                 request.getIp(), request.getPort(), new VolumeId(request.getVolumeId()), request.getIsReadonly());

@@ -8,12 +8,12 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
 /**
- * Assignments over one stream, with one response for each request, in order. Temporary errors are part of the response; all
- * other errors end the stream. Requests are read one at a time, and only when there is room for the response, so a client that
- * does not read responses cannot send more requests.
+ * Handles streaming assignment, with one response per request, in order. Transient errors are returned in the response;
+ * any other error ends the stream. Requests are read one at a time and only when the response can be sent, which
+ * applies backpressure to clients that do not read.
  */
 final class AssignStreamHandler implements StreamObserver<AssignRequest> {
-    /** Handles one request; may wait. */
+    /** Handles one request; may block. */
     @FunctionalInterface
     interface Assign {
         AssignResponse assign(AssignRequest request) throws InterruptedException;
@@ -23,8 +23,8 @@ final class AssignStreamHandler implements StreamObserver<AssignRequest> {
     private final ServerCallStreamObserver<AssignResponse> answers;
     private boolean ended;
     /**
-     * True while the next request is not read because there is no room for its response. The methods of this class and its
-     * handler are never called concurrently.
+     * True while reading is paused because the response stream is not ready. gRPC never calls this observer and its
+     * ready handler concurrently.
      */
     private boolean paused;
 

@@ -2,7 +2,7 @@ package dev.kelpfs.master.rpc;
 
 import io.grpc.stub.StreamObserver;
 
-/** Ignores the rest of a stream that was already answered. */
+/** Discards the rest of a stream that has already received its response. */
 final class DiscardingObserver<Q> implements StreamObserver<Q> {
     @Override
     public void onNext(Q message) {}

@@ -31,8 +31,8 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
- * The gRPC service {@code master_pb.Seaweed} of a master that does not lead. It answers lookups, pings and configuration
- * requests itself, tells clients of streams who leads, and forwards all other calls to the leader. Safe for all threads.
+ * The {@code master_pb.Seaweed} gRPC service on a follower. Serves lookups, pings and configuration requests locally,
+ * redirects streaming clients to the leader and forwards all other calls to it. Thread-safe.
  */
 public final class FollowerService implements BindableService {
     /** Calls that are not idempotent. */
@@ -47,9 +47,11 @@ public final class FollowerService implements BindableService {
     private final Executor waiters;
 
     /**
-     * @param answers looks up volumes in the registry
-     * @param configuration the configuration for servers and clients, without the name of the leader
-     * @param waiters run calls that wait for the leader
+     * Creates the service.
+     *
+     * @param responses looks up volumes in the registry
+     * @param configuration the configuration for servers and clients, without the leader's address
+     * @param blockingExecutor runs calls that wait for the leader
      */
     public FollowerService(
             GrpcResponses answers, GrpcForwarder forward, GetMasterConfigurationResponse configuration, InstantSource clock,
@@ -110,8 +112,8 @@ public final class FollowerService implements BindableService {
     }
 
     /**
-     * Answers from the registry, or forwards the call if a volume is missing there: it may be new, and only the leader can say
-     * that it does not exist.
+     * Serves a lookup from the registry, or forwards it if a volume is missing: the volume may be new, and only the
+     * leader can confirm that it does not exist.
      */
     private void lookup(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> answer) {
         LookupVolumeResponse here;
@@ -143,7 +145,8 @@ public final class FollowerService implements BindableService {
 
     private StreamObserver<Heartbeat> redirectToLeader(StreamObserver<HeartbeatResponse> answer) {
         Optional<ServerAddress> leader = answers.leadership().leader();
-        // True if this master was just elected and its term has not started yet. The volume server retries at once then.
+        // True if this master was just elected and its term has not started yet. The volume server then retries
+        // immediately.
         boolean aboutToLead = leader.filter(answers.leadership().address()::isSameServer).isPresent();
         if (leader.isEmpty() || aboutToLead) {
             answer.onError(notLeader());

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Renders results as messages, and failures as the status codes that clients of SeaweedFS expect: they retry after
- * UNAVAILABLE and RESOURCE_EXHAUSTED, but not after UNKNOWN. Source: docs/protocol/master.md, Assigning over gRPC.
+ * Converts results to messages, and failures to the status codes that SeaweedFS clients expect: they retry on
+ * UNAVAILABLE and RESOURCE_EXHAUSTED, but not on UNKNOWN. Source: docs/protocol/master.md, Assigning over gRPC.
  */
 public final class GrpcResponses {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcResponses.class);
@@ -39,9 +39,9 @@ public final class GrpcResponses {
     }
 
     /**
-     * Checks that this master leads.
+     * Checks that this master is the leader.
      *
-     * @throws StatusRuntimeException if it does not
+     * @throws StatusRuntimeException if it is not
      */
     void checkLeads() {
         if (!leadership.leads()) throw NotLeader.status().asRuntimeException();
@@ -70,7 +70,7 @@ public final class GrpcResponses {
     }
 
     /**
-     * Checks the result of creating volumes.
+     * Checks the result of volume growth.
      *
      * @throws StatusRuntimeException if fewer volumes were created than requested
      */
@@ -89,7 +89,7 @@ public final class GrpcResponses {
     /**
      * Looks up the requested volumes.
      *
-     * @throws StatusRuntimeException if a volume is not known here, but another master may know it
+     * @throws StatusRuntimeException if a volume is unknown here but may be known to another master
      */
     LookupVolumeResponse locations(LookupVolumeRequest request) {
         return new LookupResponses(locator::find, writeTokens).of(request);
@@ -104,7 +104,7 @@ public final class GrpcResponses {
                 .build();
     }
 
-    /** Converts any failure of a handler to a gRPC status. */
+    /** Converts a handler failure to a gRPC status. */
     static StatusRuntimeException failure(RuntimeException failed) {
         return switch (failed) {
             case StatusRuntimeException known -> known;

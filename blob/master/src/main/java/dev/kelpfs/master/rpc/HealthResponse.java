@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Reports the problems of the cluster over gRPC, the same that the status page shows in red. */
+/** Reports cluster problems over gRPC. These are the problems that the status page shows in red. */
 public final class HealthResponse {
     private static final int MAX_SERVERS = 1000;
     private static final int MAX_CONFLICTS = 50;
@@ -29,11 +29,14 @@ public final class HealthResponse {
     private HealthResponse() {}
 
     /**
-     * @param topology the servers as the leader sees them; empty if this master does not lead
-     * @param filers the names that filers have served
-     * @param repairs what the leader repairs
-     * @param told what administrators told the masters about that
-     * @param waitsFor what keeps this master from taking part in the cluster, or needs a person; empty if nothing does
+     * Builds the health report.
+     *
+     * @param topology the leader's view of the servers; empty on a follower
+     * @param filers the metadata stores that filers have served
+     * @param repairs the leader's repairs
+     * @param overrides administrator overrides for those repairs
+     * @param waitsFor what prevents this master from participating in the cluster or needs operator action; empty if
+     *     nothing does
      */
     public static ClusterHealth of(
             LeadershipStatus leadership, Optional<LiveTopology> topology, List<KnownNames> filers, List<AutomaticRepair> repairs,
@@ -67,7 +70,7 @@ public final class HealthResponse {
                 .filter(server -> server.getVolumesInAll() > 0).forEach(health::addIncomplete);
     }
 
-    /** Leaves out volumes with another copy: they can be read, and the missing copy is being restored. */
+    /** Omits volumes that have another replica: they are readable, and the missing replica is being restored. */
     private static IncompleteServer incomplete(LeadershipStatus.IncompleteServer server, LiveTopology topology) {
         List<MissingVolume> lost = server.missing().stream()
                 .filter(volume -> volume.getShardBits() != 0 || topology.locate(new VolumeId(volume.getVolumeId())).isEmpty()).toList();

@@ -13,15 +13,15 @@ import java.util.Set;
 import java.util.function.BiFunction;
 
 /**
- * Renders the locations of volumes as the response of {@code LookupVolume}. Source: docs/protocol/master.md, Lookup over gRPC.
+ * Builds {@code LookupVolume} responses from volume locations. Source: docs/protocol/master.md, Lookup over gRPC.
  *
- * @param locations locates a volume of the given collection; must not wait
+ * @param locations locates a volume in the given collection; must not block
  */
 record LookupResponses(BiFunction<VolumeId, String, Found> locations, TokenKey writeTokens) {
     /**
      * Looks up the requested volumes.
      *
-     * @throws StatusRuntimeException if a volume is not known here, but another master may know it
+     * @throws StatusRuntimeException if a volume is unknown here but may be known to another master
      */
     LookupVolumeResponse of(LookupVolumeRequest request) {
         LookupVolumeResponse.Builder answer = LookupVolumeResponse.newBuilder();
@@ -29,14 +29,14 @@ record LookupResponses(BiFunction<VolumeId, String, Found> locations, TokenKey w
         return answer.build();
     }
 
-    /** The requested volumes, without invalid ids. */
+    /** Returns the requested volume ids, skipping invalid ones. */
     static Set<VolumeId> requestedVolumes(LookupVolumeRequest request) {
         Set<VolumeId> volumes = new LinkedHashSet<>();
         for (String requested : request.getVolumeOrFileIdsList()) {
             try {
                 volumes.add(VolumeId.parse(volumeOf(requested)));
             } catch (IllegalArgumentException notANumber) {
-                // Invalid ids get a response of their own, as unknown ones.
+                // Invalid ids are reported individually in the response as unknown.
             }
         }
         return volumes;
@@ -54,7 +54,7 @@ record LookupResponses(BiFunction<VolumeId, String, Found> locations, TokenKey w
         VolumeId id;
         try {
             id = VolumeId.parse(volume);
-            // Refuses larger numbers. Cut to 32 bits, they would name another volume.
+            // Reject larger numbers: truncated to 32 bits, they would refer to a different volume.
             if (Long.parseUnsignedLong(volume) != id.value()) throw new IllegalArgumentException("volume id exceeds 32 bits: " + volume);
         } catch (IllegalArgumentException notANumber) {
             return entry.setError("Unknown volume id " + volume).build();

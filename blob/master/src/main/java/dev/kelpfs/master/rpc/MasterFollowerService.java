@@ -35,9 +35,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The gRPC service {@code master_pb.Seaweed} of {@code master.follower}. It answers lookups and tells clients of streams who
- * leads. It refuses all other calls like a master that does not lead, so that clients look for the leader. Safe for all
- * threads.
+ * The {@code master_pb.Seaweed} gRPC service of {@code master.follower}. Serves lookups and redirects streaming clients
+ * to the leader. Rejects all other calls the way a non-leader master does, so that clients look for the leader.
+ * Thread-safe.
  */
 public final class MasterFollowerService implements BindableService {
     private static final int SETTINGS_SECONDS = 5;
@@ -49,7 +49,11 @@ public final class MasterFollowerService implements BindableService {
     private final Executor waiters;
     private final LookupResponses known;
 
-    /** @param waiters run calls that wait for a master */
+    /**
+     * Creates the service.
+     *
+     * @param blockingExecutor runs calls that wait for a master
+     */
     public MasterFollowerService(
             FollowerVolumeMap volumes, TokenKey writeTokens, RpcChannels channels, InstantSource clock, Executor waiters) {
         this.volumes = volumes;
@@ -104,7 +108,7 @@ public final class MasterFollowerService implements BindableService {
         }));
     }
 
-    /** Sends one response, or an error in its place. */
+    /** Computes a single response, or throws. */
     @FunctionalInterface
     private interface Request<A> {
         A respond();

@@ -20,8 +20,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Lists and changes the members of the cluster. This is the part of {@code master_pb.Seaweed} that every master serves. A
- * member is named by its HTTP or gRPC address. Safe for all threads; changes wait. Source: docs/protocol/master.md, Members.
+ * Lists and changes cluster membership. This is the part of {@code master_pb.Seaweed} that every master serves. Members
+ * are identified by their HTTP or gRPC address. Thread-safe; membership changes block. Source: docs/protocol/master.md,
+ * Membership.
  */
 public final class MembershipService extends SeaweedImplBase {
     private final LeadershipStatus leadership;
@@ -49,7 +50,7 @@ public final class MembershipService extends SeaweedImplBase {
         answer.onCompleted();
     }
 
-    /** One change of members; a failure is reported with its full message. */
+    /** A membership change. Failures are reported to the client with their full message. */
     @FunctionalInterface
     private interface Change<A> {
         A make() throws IOException, InterruptedException;
@@ -99,13 +100,13 @@ public final class MembershipService extends SeaweedImplBase {
     }
 
     /**
-     * The address of a member. Its id is its HTTP address. If only the gRPC address is given, the HTTP port follows from the
-     * usual distance between the two.
+     * Returns a member's address. The id is its HTTP address; if only the gRPC address is given, the HTTP port is
+     * derived using the default port offset.
      */
     private static ServerAddress member(String id, String grpcAddress) {
         if (id.isEmpty() && grpcAddress.isEmpty()) throw new IllegalArgumentException("master id or address is required");
         if (grpcAddress.isEmpty()) return ServerAddress.parse(id);
-        // Uses the same number for both ports, because any port is valid for gRPC.
+        // Use the same number for both ports, because any port is valid for gRPC.
         ServerAddress grpc = ServerAddress.parse(grpcAddress + "." + grpcAddress.substring(grpcAddress.lastIndexOf(':') + 1));
         if (id.isEmpty()) return new ServerAddress(grpc.host(), grpc.grpcPort() - ServerAddress.GRPC_PORT_DISTANCE, grpc.grpcPort());
         ServerAddress named = ServerAddress.parse(id);

@@ -23,8 +23,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Answers pings, and pings other servers on behalf of a client. Only servers of this cluster are allowed as targets, so that
- * the master cannot be used to scan a network. Source: docs/protocol/master.md, Ping.
+ * Responds to pings and pings other servers on behalf of clients. Only members of this cluster are valid targets, so
+ * that the master cannot be used to scan the network. Source: docs/protocol/master.md, Ping.
  */
 public final class Pings {
     private static final int DEADLINE_SECONDS = 5;
@@ -36,7 +36,11 @@ public final class Pings {
     private final RpcChannels channels;
     private final InstantSource clock;
 
-    /** @param masters supplies all members of the cluster; must not wait */
+    /**
+     * Creates the handler.
+     *
+     * @param masters supplies all masters in the cluster; must not block
+     */
     public Pings(
             LeadershipStatus leadership, Supplier<List<ServerAddress>> masters, LiveTopology topology, ClusterMembers members,
             RpcChannels channels, InstantSource clock) {
@@ -49,7 +53,7 @@ public final class Pings {
     }
 
     /**
-     * Answers a ping, or pings the target.
+     * Responds to a ping, first pinging the target if there is one.
      *
      * @throws StatusRuntimeException if the target is unknown or does not respond
      */
@@ -71,7 +75,7 @@ public final class Pings {
                 case "master" -> SeaweedGrpc.newBlockingStub(to(master(target), type, target))
                         .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
                         .ping(PingRequest.getDefaultInstance()).getStartTimeNs();
-                // These servers have no ping, so it is enough that they are known.
+                // These servers have no ping RPC, so being registered is enough.
                 case "broker", "s3" -> {
                     if (member(type, target).isEmpty()) throw unknown(type, target);
                     yield 0;
@@ -104,7 +108,7 @@ public final class Pings {
         return members.find(type, target).flatMap(Pings::parsed);
     }
 
-    /** True if the target names this server. Addresses are equal if their HTTP forms are. */
+    /** Returns whether the target refers to this server, comparing HTTP addresses. */
     private static boolean names(ServerAddress known, String target) {
         return parsed(target).filter(wanted -> wanted.http().equals(known.http())).isPresent();
     }

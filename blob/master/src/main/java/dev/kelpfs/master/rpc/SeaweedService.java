@@ -64,13 +64,16 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 
-/** The gRPC service {@code master_pb.Seaweed} of a leading master. Safe for all threads. */
+/** The {@code master_pb.Seaweed} gRPC service on the leader. Thread-safe. */
 public final class SeaweedService extends SeaweedImplBase {
-    /** Methods that never wait and may run on the event loop. */
+    /** Methods that never block and may run on the event loop. */
     public static final Set<String> NON_BLOCKING = Set.of(
             "master_pb.Seaweed/Assign", "master_pb.Seaweed/LookupVolume", "master_pb.Seaweed/GetMasterConfiguration");
 
-    /** Methods that need much processor time: a new leader gets the volumes of all servers at once, and has to answer others meanwhile. */
+    /**
+     * CPU-heavy methods. A new leader receives the volume lists of all servers at the same time and must keep serving
+     * other calls.
+     */
     public static final Set<String> HEAVY = Set.of("master_pb.Seaweed/SendHeartbeat");
 
     private static final int GROW_SECONDS = 60;
@@ -78,10 +81,10 @@ public final class SeaweedService extends SeaweedImplBase {
     private final Parts parts;
 
     /**
-     * The dependencies of the service.
+     * The service's dependencies.
      *
-     * @param waiters run assignments that have to wait
-     * @param configuration the configuration for servers and clients, without the name of the leader
+     * @param blockingExecutor runs assignments that have to wait
+     * @param configuration the configuration for servers and clients, without the leader's address
      */
     public record Parts(
             Assigner assigner, AssignParameters.Defaults defaults, VolumeGrower grower, GrpcResponses responses,
@@ -255,13 +258,13 @@ public final class SeaweedService extends SeaweedImplBase {
         }
     }
 
-    /** The work of a unary call; may wait. */
+    /** The body of a unary call; may block. */
     @FunctionalInterface
     private interface Work<A> {
         A respond() throws InterruptedException;
     }
 
-    /** Answers a call if this master leads, and refuses it otherwise. */
+    /** Serves a call if this master is the leader and rejects it otherwise. */
     private <A> void onLeader(StreamObserver<A> to, Work<A> work) {
         try {
             parts.responses.checkLeads();

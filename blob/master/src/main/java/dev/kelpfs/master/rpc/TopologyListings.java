@@ -38,12 +38,14 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Lists and sums up the topology. Takes the topology's lock, so do not call this on event loops. Safe for all threads. */
+/**
+ * Topology listings and statistics. Acquires the topology lock, so it must not be called on an event loop. Thread-safe.
+ */
 public final class TopologyListings {
     private static final int BYTES_PER_MIB_SHIFT = 20;
-    /** Shard ids are smaller than this. */
+    /** Exclusive upper bound for shard ids. */
     private static final int MAX_SHARDS = 32;
-    /** Most volumes in one message of a streamed listing. */
+    /** Maximum number of volumes per message in a streamed listing. */
     private static final int BATCH = 10_000;
     /** A filter that matches nothing, because no collection can have this name. */
     private static final VolumeFilter NO_VOLUMES = new VolumeFilter("/", false, 0);
@@ -56,8 +58,10 @@ public final class TopologyListings {
     private final ReplicaPlacement defaultReplication;
 
     /**
+     * Creates the listings.
+     *
      * @param absentCollections supplies the collections with volumes on disconnected servers
-     * @param absentEcCollections supplies those with erasure coded volumes there
+     * @param absentEcCollections supplies the collections with erasure-coded volumes on disconnected servers
      */
     public TopologyListings(
             LiveTopology topology, VolumeLocator locator, Supplier<SortedSet<String>> absentCollections,
@@ -125,7 +129,7 @@ public final class TopologyListings {
         return sums.computeIfAbsent(collection, name -> CollectionStatistics.newBuilder().setCollection(name));
     }
 
-    /** Source: docs/protocol/master.md, Statistics. */
+    /** Returns capacity and usage totals. Source: docs/protocol/master.md, Statistics. */
     StatisticsResponse statistics(StatisticsRequest request) {
         ReplicaPlacement replication =
                 request.getReplication().isEmpty() ? defaultReplication : ReplicaPlacement.parse(request.getReplication());
@@ -142,7 +146,10 @@ public final class TopologyListings {
                 .build();
     }
 
-    /** Sizes of collections without deleted files. {@code bytes} counts all copies and shards, {@code logicalBytes} each volume once. */
+    /**
+     * Collection sizes, excluding deleted files. {@code bytes} counts all replicas and shards; {@code logicalBytes}
+     * counts each volume once.
+     */
     private record Held(long bytes, long files, long logicalBytes) {}
 
     private Held held(Predicate<String> selected) {
@@ -159,7 +166,8 @@ public final class TopologyListings {
     }
 
     /**
-     * The locations of a volume's shards, with an entry for each possible shard, even if no server has it.
+     * Returns the locations of a volume's shards, with an entry for every possible shard id, even if no server holds
+     * it.
      *
      * @throws StatusRuntimeException if the volume is unknown
      */
@@ -183,8 +191,7 @@ public final class TopologyListings {
     }
 
     /**
-     * Returns the listing of {@link #volumes} in several messages: the tree of servers first, then the volumes of one disk
-     * after the other.
+     * Splits the {@link #volumes} listing into several messages: first the server tree, then the volumes disk by disk.
      */
     List<VolumeListStreamResponse> volumePieces(VolumeListRequest request) {
         VolumeListResponse whole = volumes(request);

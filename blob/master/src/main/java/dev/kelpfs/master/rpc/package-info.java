@@ -1,6 +1,6 @@
 /**
- * The gRPC interface of masters: parses requests, calls other packages, and renders responses and errors. Methods that Kelp
- * does not have answer UNIMPLEMENTED. Start at {@link dev.kelpfs.master.rpc.SeaweedService}. Source: docs/protocol/master.md,
+ * The master's gRPC API: parses requests, delegates to other packages and renders responses and errors. Unsupported
+ * methods return UNIMPLEMENTED. Start at {@link dev.kelpfs.master.rpc.SeaweedService}. Source: docs/protocol/master.md,
  * gRPC interface.
  */
 @NullMarked

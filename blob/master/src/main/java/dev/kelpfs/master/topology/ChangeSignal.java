@@ -5,11 +5,10 @@ import dev.kelpfs.core.Ticker;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Lets threads wait for a change of the topology that may matter to writers. Safe for all threads. */
+/** Lets threads wait for topology changes that may affect writers. Thread-safe. */
 public final class ChangeSignal {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition advanced;
-    /** Guarded by {@link #lock}. */
     @GuardedBy("lock")
     private long version;
 
@@ -17,7 +16,7 @@ public final class ChangeSignal {
         this.advanced = ticker.newCondition(lock);
     }
 
-    /** The current version. Read it, look at the topology, then {@link #await} the next version. */
+    /** Returns the current version. Read it, inspect the topology, then {@link #await} the next version. */
     public long version() {
         lock.lock();
         try {
@@ -27,7 +26,7 @@ public final class ChangeSignal {
         }
     }
 
-    /** Waits until the version differs from {@code seenVersion}, at most this many nanoseconds. */
+    /** Waits up to {@code nanos} nanoseconds for the version to differ from {@code seenVersion}. */
     public void await(long seenVersion, long nanos) throws InterruptedException {
         long left = nanos;
         lock.lock();
@@ -38,7 +37,7 @@ public final class ChangeSignal {
         }
     }
 
-    /** Increases the version and wakes all waiting threads. */
+    /** Increments the version and wakes all waiting threads. */
     public void advance() {
         lock.lock();
         try {

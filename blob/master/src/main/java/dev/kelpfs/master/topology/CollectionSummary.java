@@ -8,15 +8,16 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Statistics of the normal volumes of a collection, as last reported.
+ * Last reported statistics for a collection's regular volumes.
  *
- * @param layouts one for each layout in the collection
+ * @param layouts one entry per layout in the collection
  */
 public record CollectionSummary(String collection, List<Usage> layouts) {
     /**
-     * Statistics of the volumes of one layout. The "one copy" figures count only the largest copy of each volume.
+     * Statistics for the volumes of one layout. The {@code logical} values count only the largest replica of each
+     * volume.
      *
-     * @param replicas number of copies of all volumes
+     * @param replicas total number of replicas across all volumes
      */
     public record Usage(
             LayoutKey key, long volumes, long replicas, long oneCopyBytes, long allCopiesBytes, long oneCopyFiles,

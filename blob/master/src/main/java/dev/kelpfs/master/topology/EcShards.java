@@ -14,7 +14,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The EC shards of one server, by volume and physical disk. Entries without shards are removed. Guarded by the topology's lock. */
+/**
+ * One server's EC shards, by volume and physical disk. Entries without shards are removed. Guarded by the topology
+ * lock.
+ */
 final class EcShards {
     private final NavigableMap<Long, VolumeEcShardInformationMessage> byVolumeAndDisk = new TreeMap<>();
 
@@ -24,7 +27,7 @@ final class EcShards {
         all.forEach(info -> byVolumeAndDisk.put(key(info), info));
     }
 
-    /** Replaces all shards by those in the registry, which knows neither their sizes nor their disks. */
+    /** Replaces all shards with those from the registry, which records neither sizes nor disks. */
     void setRegistered(Collection<RegisteredShards> registered) {
         set(registered.stream().map(shards -> VolumeEcShardInformationMessage.newBuilder()
                 .setId(shards.getVolumeId())
@@ -34,7 +37,7 @@ final class EcShards {
                 .build()).toList());
     }
 
-    /** What the registry should contain about these shards, by volume id. */
+    /** Returns the expected registry entries for these shards, by volume id. */
     SortedMap<Integer, RegisteredShards> registration(String nodeId) {
         SortedMap<Integer, RegisteredShards> volumes = new TreeMap<>(Integer::compareUnsigned);
         for (VolumeEcShardInformationMessage info : byVolumeAndDisk.values()) {
@@ -89,7 +92,7 @@ final class EcShards {
         byVolumeAndDisk.values().removeIf(info -> info.getCollection().equals(collection));
     }
 
-    /** The shards of a volume that are on this server, on any disk, as a bit mask. */
+    /** Returns a bit mask of the volume's shards on this server, across all disks. */
     int bits(int volumeId) {
         long first = (long) volumeId << Integer.SIZE;
         int bits = 0;
@@ -99,21 +102,21 @@ final class EcShards {
         return bits;
     }
 
-    /** The collection of a volume that has a shard on this server. */
+    /** Returns the volume's collection, if this server holds any of its shards. */
     Optional<String> collection(int volumeId) {
         long first = (long) volumeId << Integer.SIZE;
         return byVolumeAndDisk.subMap(first, true, first | 0xffff_ffffL, true).values().stream()
                 .map(VolumeEcShardInformationMessage::getCollection).findFirst();
     }
 
-    /** When the shards of a volume on this server were made; 0 if unknown. */
+    /** Returns when the volume's shards on this server were encoded, or 0 if unknown. */
     long encodeEpochNanos(int volumeId) {
         long first = (long) volumeId << Integer.SIZE;
         return byVolumeAndDisk.subMap(first, true, first | 0xffff_ffffL, true).values().stream()
                 .mapToLong(VolumeEcShardInformationMessage::getEncodeTsNs).max().orElse(0);
     }
 
-    /** The servers that hold each shard of a volume, by shard id. */
+    /** Returns the servers that hold each of a volume's shards, by shard id. */
     static Map<Integer, List<NodeLocation>> locations(Iterable<Node> nodes, int volumeId) {
         SortedMap<Integer, List<NodeLocation>> locations = new TreeMap<>();
         for (Node node : nodes) {

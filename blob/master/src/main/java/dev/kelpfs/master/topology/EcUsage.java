@@ -9,17 +9,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Statistics of one erasure coded volume, as last reported.
+ * Last reported statistics for one erasure-coded volume.
  *
  * @param volumeId unsigned
- * @param dataBytes size of the data shards, each counted once
- * @param allBytes size of all shards on all servers
+ * @param dataBytes total size of the data shards, each counted once
+ * @param allBytes total size of all shards on all servers
  */
 public record EcUsage(String collection, int volumeId, long dataBytes, long allBytes, long files, long deletedFiles) {
-    /** Shards with a lower id hold data, the others parity. */
+    /** Shard ids below this are data shards; the rest are parity shards. */
     private static final int DATA_SHARDS = 10;
 
-    /** All erasure coded volumes, by id. */
+    /** Returns the usage of all erasure-coded volumes, sorted by id. */
     static List<EcUsage> of(Topology topology) {
         SortedMap<Integer, List<VolumeEcShardInformationMessage>> byVolume = new TreeMap<>(Integer::compareUnsigned);
         for (Node node : topology.nodes()) {

@@ -7,19 +7,19 @@ public sealed interface HeartbeatOutcome {
     /**
      * The heartbeat was applied.
      *
-     * @param isFirst this heartbeat bound the stream to its server, which now needs the master's settings
-     * @param needsFullList the server's volumes differ from those that the master knows; the next heartbeat should list all of
-     *     them
+     * @param isFirst whether this heartbeat bound the stream to its server, which now needs the master's settings
+     * @param needsFullList whether the server's volumes differ from the master's view, so the next heartbeat should
+     *     carry a full list
      */
     record Accepted(boolean isFirst, boolean needsFullList) implements HeartbeatOutcome {}
 
-    /** The server announced that it stops. Nothing more comes on this stream. */
+    /** The server announced that it is shutting down. No more messages follow on this stream. */
     record ServerStopping() implements HeartbeatOutcome {}
 
-    /** The heartbeat was ignored: the stream is not bound to a server yet, or has ended. */
+    /** The heartbeat was ignored because the stream is not yet bound to a server or has ended. */
     record Ignored() implements HeartbeatOutcome {}
 
-    /** Another connected server has directories with these ids: a disk, or a copy of it, is mounted twice. */
+    /** Another connected server has directories with these ids, meaning a disk or its clone is mounted twice. */
     record DuplicateDirectories(List<String> ids, String otherNode) implements HeartbeatOutcome {}
 
     /** The heartbeat is invalid, and the stream must be closed. */

@@ -18,21 +18,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies heartbeats to the topology, in the order of SeaweedFS: server, disks, state, new and deleted volumes, changed
- * volumes, full volume lists, EC shards, digest. Guarded like {@link Topology}. Source: docs/protocol/master.md, Heartbeats.
+ * Applies heartbeats to the topology in the same order as SeaweedFS: server, disks, state, new and deleted volumes,
+ * changed volumes, full volume lists, EC shards, digest. Guarded by the same lock as {@link Topology}. Source:
+ * docs/protocol/master.md, Heartbeats.
  */
 final class HeartbeatProcessor {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatProcessor.class);
 
     private static final String DEFAULT_DATA_CENTER = "DefaultDataCenter";
     private static final String DEFAULT_RACK = "DefaultRack";
-    /** A new volume may be missing from a list that its server wrote before it was made. */
+    /** A new volume may be absent from a list that its server built just before the volume was created. */
     private static final long NEW_VOLUME_GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** A stream that is open for this long is not a leftover of a lost connection. */
+    /** A stream that has been open this long cannot be a leftover from a lost connection. */
     private static final long ESTABLISHED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Larger keys do not raise the key counter, because too few keys would be left above them. */
+    /** Larger keys do not advance the key counter, because too few keys would remain above them. */
     static final long LARGEST_COUNTED_KEY = Long.MAX_VALUE - (1L << 40);
 
     private final Topology topology;
@@ -82,7 +83,7 @@ final class HeartbeatProcessor {
     private Optional<HeartbeatOutcome> duplicate(String id, NodeLocation location, List<String> directoryIds) {
         for (Node other : topology.nodes()) {
             if (other.id.equals(id) || other.location.url().equals(location.url())) continue;
-            // It may be this server under its old address.
+            // The unconfirmed node may be this same server under its old address.
             if (other.liveness != NodeLiveness.CONFIRMED) continue;
             List<String> shared = directoryIds.stream().filter(other.directoryIds::contains).toList();
             if (!shared.isEmpty()) return Optional.of(new HeartbeatOutcome.DuplicateDirectories(shared, other.id));
@@ -100,10 +101,10 @@ final class HeartbeatProcessor {
             effects.registryDiffers(node.id);
         }
         if (heartbeat.hasState()) node.inMaintenance = heartbeat.getState().getMaintenance();
-        // An operator may have deleted the file before the server came back.
+        // An operator may have deleted the offending file before the server reconnected.
         if (isFirst) node.unassignableReason = "";
         checkFileKeys(node, heartbeat);
-        // The first heartbeat of a server of Kelp lists all volumes that it does not serve.
+        // A Kelp server's first heartbeat lists all the volumes it does not serve.
         if (isFirst && node.stream.isKelp) node.unserved.clear();
         boolean hasDuplicates = applyVolumes(node, heartbeat, nowNanos, effects);
         applyEcShards(node, heartbeat, effects);
@@ -112,7 +113,7 @@ final class HeartbeatProcessor {
         return new HeartbeatOutcome.Accepted(isFirst, differs && !isFullVolumeReport(heartbeat));
     }
 
-    /** Removes the volumes that were missing from the lists of this stream. */
+    /** Marks the stream as established and removes the replicas that were missing from its lists. */
     private void markEstablished(Node node, TopologyEffects effects) {
         node.stream.isEstablished = true;
         for (Replica replica : List.copyOf(node.replicas.values())) {
@@ -121,7 +122,9 @@ final class HeartbeatProcessor {
         effects.registryDiffers(node.id);
     }
 
-    /** Stops assigning files to a server that holds keys above {@link #LARGEST_COUNTED_KEY}. Its volumes can still be read. */
+    /**
+     * Stops assigning files to a server that holds keys above {@link #MAX_COUNTED_KEY}. Its volumes remain readable.
+     */
     private void checkFileKeys(Node node, Heartbeat heartbeat) {
         boolean countable = heartbeat.getMaxFileKey() >= 0 && heartbeat.getMaxFileKey() <= LARGEST_COUNTED_KEY;
         if (countable || !node.unassignableReason.isEmpty()) return;
@@ -131,14 +134,18 @@ final class HeartbeatProcessor {
         node.replicas.values().forEach(replica -> topology.markChanged(replica.volume));
     }
 
-    /** @return true if a volume id was reported twice */
+    /**
+     * Applies the heartbeat's volume changes.
+     *
+     * @return true if a volume id was reported twice
+     */
     private boolean applyVolumes(Node node, Heartbeat heartbeat, long nowNanos, TopologyEffects effects) {
         Set<Integer> newIds = new HashSet<>();
         for (VolumeShortInformationMessage added : heartbeat.getNewVolumesList()) {
             newIds.add(added.getId());
             VolumeInformationMessage info = toVolumeInformation(added);
             Replica known = node.replicas.get(added.getId());
-            // The short form has no sizes, so the known ones are kept.
+            // The short form carries no sizes, so keep the known ones.
             if (known == null || !known.reported || known.diskId() != added.getDiskId()) report(node, info, nowNanos, effects);
         }
         for (VolumeShortInformationMessage gone : heartbeat.getDeletedVolumesList()) {
@@ -169,7 +176,7 @@ final class HeartbeatProcessor {
         return duplicate;
     }
 
-    /** Servers of Kelp list as deleted, without a version, the volumes that have files there and are not served. */
+    /** Kelp servers report volumes that exist on disk but are not served as deleted volumes with no version. */
     private static boolean isUnserved(Node node, VolumeShortInformationMessage volume) {
         return node.stream.isKelp && volume.getVersion() == 0;
     }
@@ -242,8 +249,8 @@ final class HeartbeatProcessor {
     }
 
     /**
-     * True for the heartbeats that are sent every few seconds and describe all disks. The messages in between contain
-     * only changes.
+     * Returns whether this is a periodic heartbeat, sent every few seconds and describing all disks. The messages in
+     * between carry only deltas.
      */
     private static boolean isRegularHeartbeat(Heartbeat heartbeat) {
         return heartbeat.getMaxVolumeCountsCount() > 0;

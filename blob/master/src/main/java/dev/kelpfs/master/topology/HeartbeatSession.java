@@ -4,42 +4,48 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One heartbeat stream. Its first full heartbeat binds it to a server. When a newer stream is bound to the same server, this one
- * is closed.
+ * A heartbeat stream. Its first full heartbeat binds it to a server. It is closed when a newer stream binds to the same
+ * server.
  */
 public final class HeartbeatSession {
     private final Consumer<String> closer;
     final boolean isKelp;
 
-    /** The server that it is bound to. Guarded by the topology's lock. */
+    /** The server this stream is bound to. Guarded by the topology lock. */
     @Nullable Node node;
-    /** When the first heartbeat came. Guarded by the topology's lock. */
+    /** Arrival time of the first heartbeat. Guarded by the topology lock. */
     long startedNanos;
     /**
-     * The stream is open long enough not to be a leftover of a lost connection. Such a leftover arrives late and all at once,
-     * followed by the end of the stream. Guarded by the topology's lock.
+     * True once the stream has been open too long to be a leftover from a lost connection. Such leftovers arrive late
+     * in a single burst, followed by the end of the stream. Guarded by the topology lock.
      */
     boolean isEstablished;
-    /** The server has reported all its EC shards, which it does after all volumes. Guarded by the topology's lock. */
+    /** True once the server has reported all its EC shards, which follow the volumes. Guarded by the topology lock. */
     boolean hasReportedShards;
-    /** The server has deregistered, a newer stream replaced this one, or it was closed. Guarded by the topology's lock. */
+    /** True once the server has deregistered, or the stream was replaced or closed. Guarded by the topology lock. */
     boolean ended;
 
-    /** A stream of a server that may not be Kelp. @param closer see the other constructor */
+    /**
+     * Creates a session for a server that is not known to be Kelp.
+     *
+     * @param closer see the other constructor
+     */
     public HeartbeatSession(Consumer<String> closer) {
         this(closer, false);
     }
 
     /**
-     * @param closer ends the stream with a reason; called outside any lock, possibly more than once
-     * @param isKelp the server is a process of Kelp
+     * Creates a session.
+     *
+     * @param closer ends the stream with a reason; called with no lock held, possibly more than once
+     * @param isKelp whether the server is a Kelp process
      */
     public HeartbeatSession(Consumer<String> closer, boolean isKelp) {
         this.closer = closer;
         this.isKelp = isKelp;
     }
 
-    /** True if the known shards of the server are complete. Guarded by the topology's lock. */
+    /** Returns whether the server's known shard list is complete. The caller must hold the topology lock. */
     boolean hasCompleteShards() {
         return isEstablished && hasReportedShards;
     }

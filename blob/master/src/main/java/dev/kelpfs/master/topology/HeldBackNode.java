@@ -3,9 +3,9 @@ package dev.kelpfs.master.topology;
 import java.util.List;
 
 /**
- * A server whose volumes are not writable, or not certain to be there.
+ * A server whose volumes are not writable or not confirmed to exist.
  *
- * @param problem why
+ * @param problem the reason
  */
 public record HeldBackNode(NodeLocation location, String problem) {
     static List<HeldBackNode> of(Topology topology) {
@@ -14,7 +14,7 @@ public record HeldBackNode(NodeLocation location, String problem) {
                 .sorted((one, other) -> NodeLocation.BY_PLACE.compare(one.location, other.location)).toList();
     }
 
-    /** Empty if there is none. */
+    /** Returns the node's problem, or an empty string if it has none. */
     static String problem(Node node) {
         return switch (node.liveness) {
             case PRESUMED -> "presumed up: last seen by the previous leader";

@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Builds the topology that a new leader starts with, from the servers and volumes that the registry lists as up. They are used
- * for lookups and assignments until a heartbeat stream confirms them or a failed ping removes them. Sizes are unknown, so no
- * volume counts as full unless the registry says so. Guarded like {@link Topology}.
+ * Builds a new leader's initial topology from the servers and volumes that the registry lists as up. They are used for
+ * lookups and assignments until a heartbeat stream confirms them or a failed ping removes them. Sizes are unknown, so a
+ * volume counts as full only if the registry marks it full. Guarded by the same lock as {@link Topology}.
  */
 final class InitialTopology {
     private InitialTopology() {}
 
-    /** Adds or changes a server that has no heartbeat stream yet. Does nothing if it has one. */
+    /** Adds or updates a server that has no heartbeat stream yet. Does nothing if it has one. */
     static void putFromRegistry(
             Topology topology, RegisteredNode registered, Collection<RegisteredReplica> replicas, Collection<RegisteredShards> shards,
             long nowNanos, TopologyEffects effects) {
@@ -72,16 +72,16 @@ final class InitialTopology {
     private static void put(Topology topology, Node node, RegisteredReplica registered, TopologyEffects effects) {
         Replica replica = topology.putReplica(node, info(registered, topology.settings.sizeLimitBytes()), effects);
         replica.inRegistry = true;
-        // The server's first list decides: what is missing there is removed.
+        // The server's first volume list is authoritative: replicas missing from it are removed.
         replica.reported = true;
     }
 
-    /** Notes that the server answered a ping but has not opened a stream yet. */
+    /** Records that the server responded to a ping but has not opened a stream yet. */
     static void markReachable(Topology topology, Node node) {
         if (node.liveness == NodeLiveness.PRESUMED) setLiveness(topology, node, NodeLiveness.REACHABLE);
     }
 
-    /** Sets the liveness of a server, which decides on how soon its volumes are picked. */
+    /** Sets a server's liveness, which determines the priority of its volumes for assignment. */
     static void setLiveness(Topology topology, Node node, NodeLiveness liveness) {
         if (node.liveness == liveness) return;
         node.liveness = liveness;

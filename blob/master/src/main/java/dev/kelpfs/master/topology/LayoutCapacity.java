@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The writable volumes of a layout and where they are, from which proactive growth is planned.
+ * A layout's writable volumes and their locations, used to plan proactive growth.
  *
  * @param writable number of writable volumes
  * @param crowded number of writable volumes that are nearly full
- * @param requested number of writable volumes that a client last asked for; 0 if none did
- * @param areasWithRoom racks that have a copy of a writable volume that is not crowded
- * @param criticalServers ids of the servers that have a copy of every such volume: while one of them is down, nothing can be
- *     written
+ * @param requested number of writable volumes most recently requested by a client; 0 if none
+ * @param areasWithSpace racks that hold a replica of a writable, uncrowded volume
+ * @param criticalServers ids of the servers that hold a replica of every such volume; no writes are possible while one
+ *     of them is down
  */
 public record LayoutCapacity(LayoutKey key, int writable, int crowded, int requested, Set<Area> areasWithRoom,
         Set<String> criticalServers) {
-    /** A rack, identified by its name and its data center. */
+    /** A rack, identified by its name and data center. */
     public record Area(String dataCenter, String rack) {}
 
     public LayoutCapacity {
@@ -26,7 +26,7 @@ public record LayoutCapacity(LayoutKey key, int writable, int crowded, int reque
         criticalServers = Set.copyOf(criticalServers);
     }
 
-    /** The capacity of all layouts that have volumes. */
+    /** Returns the capacity of every layout that has volumes. */
     static List<LayoutCapacity> of(Topology topology) {
         return topology.layouts().stream().filter(layout -> layout.volumes.size() > 0).map(layout -> of(layout, topology)).toList();
     }
@@ -36,7 +36,7 @@ public record LayoutCapacity(LayoutKey key, int writable, int crowded, int reque
         int crowded = 0;
         Set<Area> areasWithRoom = new HashSet<>();
         Set<String> onEveryVolume = new HashSet<>();
-        // Volumes of one server share the object that describes it.
+        // Volumes on the same server share one NodeLocation instance.
         Set<NodeLocation> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         for (TopologyVolume volume : writable) {
             if (volume.load.estimateBytes() > topology.settings.crowdedBytes()) {

@@ -6,9 +6,13 @@ import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
 
-/** Identifies a layout: volumes with the same key take the same files. */
+/** Identifies a layout. Volumes with the same key are interchangeable for assignment. */
 public record LayoutKey(CollectionName collection, ReplicaPlacement replication, Ttl ttl, DiskType diskType) {
-    /** @throws IllegalArgumentException if the collection name of the report is invalid */
+    /**
+     * Returns the layout key of a reported volume.
+     *
+     * @throws IllegalArgumentException if the reported collection name is invalid
+     */
     static LayoutKey of(VolumeInformationMessage volume) {
         return new LayoutKey(
                 new CollectionName(volume.getCollection()),
@@ -28,7 +32,7 @@ public record LayoutKey(CollectionName collection, ReplicaPlacement replication,
         return 31 * (31 * (31 * collection.hashCode() + replication.hashCode()) + ttl.hashCode()) + diskType.hashCode();
     }
 
-    /** For messages to people. */
+    /** Returns a human-readable description. */
     public String describe() {
         return "collection:" + collection + " replication:" + replication + " ttl:" + ttl;
     }

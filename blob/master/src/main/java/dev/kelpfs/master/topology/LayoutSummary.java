@@ -6,8 +6,8 @@ import java.util.List;
  * A snapshot of a layout.
  *
  * @param writable ids of the writable volumes
- * @param crowded number of writable volumes that are nearly full, so that new ones should be made
- * @param underReplicated number of volumes with too few copies
+ * @param crowded number of writable volumes that are nearly full, which calls for new ones
+ * @param underReplicated number of under-replicated volumes
  */
 public record LayoutSummary(LayoutKey key, List<Integer> writable, int crowded, int underReplicated) {
     public LayoutSummary {

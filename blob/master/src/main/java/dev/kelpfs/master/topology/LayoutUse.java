@@ -1,11 +1,11 @@
 package dev.kelpfs.master.topology;
 
 /**
- * How many volumes of a layout can take files.
+ * Volume counts for a layout.
  *
  * @param writable number of writable volumes
- * @param crowded number of writable volumes that are nearly full, so that new ones should be made
- * @param underReplicated number of volumes with too few copies
+ * @param crowded number of writable volumes that are nearly full, which calls for new ones
+ * @param underReplicated number of under-replicated volumes
  */
 public record LayoutUse(LayoutKey key, int writable, int crowded, int underReplicated) {
     static LayoutUse of(LayoutKey key, WritableVolumes published, int underReplicated) {

@@ -28,17 +28,20 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The thread-safe access to the {@link Topology}. Updates and queries take its lock; choosing a writable volume and looking up a
- * volume read published tables and never wait.
+ * Thread-safe facade over {@link Topology}. Updates and queries acquire its lock; picking a writable volume and looking
+ * up a volume read published tables and never block.
  */
 public final class LiveTopology {
-    /** Receives the effects of updates, under the lock and in order. Its methods must be quick; by default they do nothing. */
+    /**
+     * Receives the effects of updates, in order and under the lock. Methods must return quickly; the defaults do
+     * nothing.
+     */
     public interface Listener {
         default void locationsChanged(LocationChange change) {}
 
         default void registryDiffers(String nodeId) {}
 
-        /** A server connected that was not connected before. */
+        /** Called when a previously unconnected server connects. */
         default void serverJoined(String nodeId) {}
     }
 
@@ -46,7 +49,6 @@ public final class LiveTopology {
     private final TopologySnapshot snapshot = new TopologySnapshot();
     private final ChangeSignal changeSignal;
     private final ReentrantLock lock = new ReentrantLock();
-    // Guarded by lock.
     @GuardedBy("lock")
     private Listener listener;
     private final Topology topology;
@@ -60,12 +62,12 @@ public final class LiveTopology {
         this.heartbeatProcessor = new HeartbeatProcessor(topology);
     }
 
-    /** A topology that is prepared for a later term, see {@link #begin}. */
+    /** Creates a standby topology for a later term; see {@link #begin}. */
     public LiveTopology(TopologySettings settings, Ticker ticker) {
         this(settings, ticker, new Listener() { });
     }
 
-    /** Has a prepared topology used from now on. Nobody hears of what it has already. */
+    /** Activates a standby topology. The listener is not notified of its existing contents. */
     public void begin(Listener ofTerm) {
         lock.lock();
         try {
@@ -76,30 +78,36 @@ public final class LiveTopology {
         }
     }
 
-    /** The writable volumes of a layout; empty if there are none. Never waits. */
+    /** Returns a layout's writable volumes, which may be empty. Never blocks. */
     public WritableVolumes writable(LayoutKey key) {
         return snapshot.writable.getOrDefault(key, WritableVolumes.NONE);
     }
 
     /**
-     * The locations of a volume if a connected server has it; of an erasure coded volume, one location for each shard. Never
-     * waits.
+     * Returns a volume's locations if a connected server has it. For an erasure-coded volume, returns one location per
+     * shard. Never blocks.
      */
     public Optional<LocatedVolume> locate(VolumeId volume) {
         LocatedVolume normal = snapshot.locations.get(volume);
-        // A replica that reappears after the encoding lacks the later deletions.
+        // A replica that reappears after encoding is missing any later deletions.
         boolean coded = normal == null || snapshot.readFromShards.contains(volume);
         LocatedVolume shards = coded ? snapshot.ecLocations.get(volume) : null;
         return Optional.ofNullable(shards != null ? shards : normal);
     }
 
-    /** Whether each shard of every erasure-coded volume is there once, and none has plain copies. Never waits. */
+    /**
+     * Returns whether every erasure-coded volume has exactly one copy of each shard and no regular replicas. Never
+     * blocks.
+     */
     public boolean hasAllShards() {
         return snapshot.ecLocations.keySet().stream()
                 .allMatch(volume -> snapshot.eachShardOnce.contains(volume) && !snapshot.locations.containsKey(volume));
     }
 
-    /** Notes the ratios of all erasure coded volumes, which heartbeats do not contain. Those that are not listed have the default. */
+    /**
+     * Sets the shard ratios of all erasure-coded volumes, which heartbeats do not carry. Unlisted volumes use the
+     * default ratio.
+     */
     public void shardRatios(Map<VolumeId, ShardRatio> ratios) {
         update(_ -> {
             topology.shardRatios(ratios);
@@ -107,12 +115,15 @@ public final class LiveTopology {
         });
     }
 
-    /** The largest file key that new keys may continue from. A server that reports a larger one gets no more files. */
+    /**
+     * Returns the largest file key that allocation can continue from. A server that reports a larger key is assigned no
+     * more files.
+     */
     public long largestCountedKey() {
         return HeartbeatProcessor.LARGEST_COUNTED_KEY;
     }
 
-    /** Signals changes of the topology to threads that wait for them. */
+    /** Returns the signal that threads use to wait for topology changes. */
     public ChangeSignal changeSignal() {
         return changeSignal;
     }
@@ -129,7 +140,10 @@ public final class LiveTopology {
         });
     }
 
-    /** Adds or changes a server that the registry lists as up, with its volumes. Does nothing once its heartbeat stream is open. */
+    /**
+     * Adds or updates a server that the registry lists as up, along with its volumes. Does nothing once its heartbeat
+     * stream is open.
+     */
     public void putFromRegistry(RegisteredNode node, Collection<RegisteredReplica> replicas, Collection<RegisteredShards> shards) {
         update(effects -> {
             InitialTopology.putFromRegistry(topology, node, replicas, shards, ticker.nanos(), effects);
@@ -137,7 +151,7 @@ public final class LiveTopology {
         });
     }
 
-    /** Notes that a presumed server answered a ping. */
+    /** Records that a presumed server responded to a ping. */
     public void markReachable(String nodeId) {
         update(_ -> {
             topology.node(nodeId).ifPresent(node -> InitialTopology.markReachable(topology, node));
@@ -145,7 +159,9 @@ public final class LiveTopology {
         });
     }
 
-    /** Removes a presumed or reachable server that turned out to be down. Nothing happens if its stream is open by now. */
+    /**
+     * Removes a presumed or reachable server that turned out to be down. Does nothing if it has since opened a stream.
+     */
     public void removeUnconfirmed(String nodeId, String reason) {
         update(effects -> {
             topology.node(nodeId).filter(node -> node.liveness != NodeLiveness.CONFIRMED)
@@ -154,7 +170,11 @@ public final class LiveTopology {
         });
     }
 
-    /** Finds the connected server with this address. @param url {@code host:port} of its HTTP listener, or its public address */
+    /**
+     * Finds the connected server with this address.
+     *
+     * @param url its HTTP {@code host:port} or its public address
+     */
     public Optional<SuspectNode> findSuspect(String url) {
         return query(topology -> topology.nodes().stream()
                 .filter(node -> node.location.url().equals(url) || node.location.publicUrl().equals(url))
@@ -162,7 +182,8 @@ public final class LiveTopology {
     }
 
     /**
-     * Removes a server that refused connections even though its stream is open. A server with a newer stream stays.
+     * Removes a server that refused connections although its stream is open. A server that has since opened a new
+     * stream is kept.
      *
      * @return whether it was removed
      */
@@ -174,12 +195,12 @@ public final class LiveTopology {
         });
     }
 
-    /** The liveness of a server; empty if the topology does not have it. */
+    /** Returns a server's liveness, or empty if it is not in the topology. */
     public Optional<NodeLiveness> liveness(String nodeId) {
         return query(topology -> topology.node(nodeId).map(node -> node.liveness));
     }
 
-    /** Detects servers that stopped sending heartbeats, and evaluates full volumes again. Call it every few seconds. */
+    /** Detects servers that stopped sending heartbeats and re-evaluates full volumes. Call every few seconds. */
     public void tick() {
         update(effects -> {
             topology.tick(ticker.nanos(), effects);
@@ -187,34 +208,37 @@ public final class LiveTopology {
         });
     }
 
-    /** Lists a layout even while it has no volumes. */
+    /** Registers a layout so that it is listed even while it has no volumes. */
     public void addLayout(LayoutKey key) {
         update(_ -> topology.layout(key));
     }
 
-    /** Stores how many writable volumes a client asked for, if the layout has any volumes. Never waits. */
+    /** Records how many writable volumes a client requested, provided the layout has volumes. Never blocks. */
     public void setRequestedWritable(LayoutKey key, int count) {
         boolean changes = snapshot.writable.containsKey(key) && snapshot.requestedWritable.getOrDefault(key, 0) != count;
         if (changes) snapshot.requestedWritable.put(key, count);
     }
 
-    /** True if the layout has a volume, writable or not. Never waits. */
+    /** Returns whether the layout has any volume, writable or not. Never blocks. */
     public boolean hasVolumes(LayoutKey key) {
         return snapshot.writable.containsKey(key);
     }
 
-    /** The writable volumes of each layout and where they are. */
+    /** Returns each layout's writable volumes and their locations. */
     public List<LayoutCapacity> layoutCapacities() {
         return query(LayoutCapacity::of);
     }
 
-    /** The same for one layout; empty if it is gone, or has volumes that will be writable as soon as the registry contains them. */
+    /**
+     * Returns one layout's capacity, or empty if the layout no longer exists or has volumes that become writable once
+     * committed to the registry.
+     */
     public Optional<LayoutCapacity> settledCapacity(LayoutKey key) {
         return query(topology -> topology.isWaitingForRegistry(key) ? Optional.empty()
                 : topology.findLayout(key).map(layout -> LayoutCapacity.of(layout, topology)));
     }
 
-    /** Adds a volume that was just made on these servers. Servers that have disconnected since are skipped. */
+    /** Adds a volume that was just created on these servers, skipping any that have since disconnected. */
     public void created(List<String> nodeIds, VolumeInformationMessage info) {
         update(effects -> {
             for (String id : nodeIds) {
@@ -228,9 +252,9 @@ public final class LiveTopology {
     }
 
     /**
-     * Chooses servers for a volume and reserves a slot on each until {@link #release}.
+     * Chooses servers for a volume and reserves a slot on each until {@link #release} is called.
      *
-     * @param rule chooses among all servers, given with their free slots
+     * @param rule chooses from all servers, given their free slots
      */
     public PlacementResult reserve(DiskType type, Function<List<CandidateNode>, PlacementResult> rule) {
         return update(_ -> {
@@ -255,12 +279,12 @@ public final class LiveTopology {
         });
     }
 
-    /** The servers with disks of a type, as candidates for new volumes. */
+    /** Returns the servers with the given disk type as candidates for new volumes. */
     public List<CandidateNode> candidates(DiskType type) {
         return query(topology -> topology.candidates(type, ticker.nanos()));
     }
 
-    /** Compares the registry's entry of a server with the topology, and adds the differences to {@code registryChange}. */
+    /** Compares a server's registry entry with the topology and adds the differences to {@code registryChange}. */
     public void compareWithRegistry(
             String nodeId, Registration registered, long nowEpochSeconds, ChangeRegistry.Builder registryChange) {
         update(_ -> {
@@ -269,17 +293,17 @@ public final class LiveTopology {
         });
     }
 
-    /** True if a server is connected and has reported all its EC shards, which it does after its volumes. */
+    /** Returns whether a server is connected and has reported all its EC shards, which follow its volumes. */
     public boolean hasCompleteShards(String nodeId) {
         return query(topology -> topology.node(nodeId).filter(node -> node.stream.hasCompleteShards()).isPresent());
     }
 
-    /** True if a server said that it deleted the volume, and the registry may still have it. */
+    /** Returns whether a server reported deleting the volume, which the registry may not reflect yet. */
     public boolean hasDeleted(String nodeId, VolumeId volume) {
         return query(topology -> topology.deletions.has(nodeId, volume.bits()) || topology.deletions.shardBits(nodeId, volume.bits()) != 0);
     }
 
-    /** The servers that have reported all their volumes and shards, by the ids of their data directories. */
+    /** Maps data directory ids to servers, for the servers that have reported all their volumes and shards. */
     public Map<String, String> directoryHolders() {
         return query(topology -> {
             Map<String, String> holders = new HashMap<>();
@@ -289,26 +313,29 @@ public final class LiveTopology {
         });
     }
 
-    /** True if a volume should be on this connected server, is not there, and has too few copies elsewhere. */
+    /**
+     * Returns whether a volume is missing from the connected server that should hold it and has too few replicas
+     * elsewhere.
+     */
     public boolean isMissed(MissingVolume volume) {
         return query(topology -> topology.node(volume.getNodeId())
                 .filter(node -> RegistryDiff.isMissed(topology, node, volume, volume.getSinceEpochSeconds())).isPresent());
     }
 
-    /** Ids of connected servers that have files of a volume but do not serve it. */
+    /** Returns the ids of connected servers that have a volume's files but do not serve it. */
     public List<String> refusing(VolumeId volume) {
         return query(topology -> topology.nodes().stream().filter(node -> node.unserved.contains(volume.bits())).map(node -> node.id)
                 .toList());
     }
 
-    /** The location of a server, if it is connected. */
+    /** Returns a server's location, if it is connected. */
     public Optional<NodeLocation> location(String nodeId) {
         return query(topology -> topology.node(nodeId).map(node -> node.location));
     }
 
     /**
-     * Passes all current volume locations, one change per server, to {@code register}. It runs before any later change is
-     * announced, so a new listener misses none.
+     * Passes all current volume locations to {@code register}, as one change per server. The callback runs before any
+     * later change is announced, so a new listener misses nothing.
      */
     public void snapshot(Consumer<List<LocationChange>> register) {
         query(topology -> {
@@ -322,90 +349,97 @@ public final class LiveTopology {
         });
     }
 
-    /** The topology as a protocol message. It lists only the volumes and EC shards that the filter admits. */
+    /** Returns the topology as a protocol message, listing only the volumes and EC shards that match the filter. */
     public TopologyInfo describe(VolumeFilter filter) {
         return query(topology -> TopologyMessages.tree(topology, Selection.of(filter)));
     }
 
-    /** The same with only those volumes whose copies may need a repair, and their shards. Much faster in a large cluster. */
+    /**
+     * Like {@link #describe}, but lists only volumes that may need repair, and their shards. Much faster in a large
+     * cluster.
+     */
     public TopologyInfo describeRepairable() {
         return query(topology -> TopologyMessages.tree(topology, new Selection(
                 replica -> replica.volume.isRepairable, shards -> topology.mayNeedRepair(shards.getId()))));
     }
 
-    /** The same with only the erasure-coded volumes, and plain copies of these. */
+    /** Like {@link #describe}, but lists only erasure-coded volumes and their regular replicas. */
     public TopologyInfo describeCoded() {
         return query(topology -> TopologyMessages.tree(topology, new Selection(replica -> topology.hasShards(replica.id()), _ -> true)));
     }
 
-    /** The locations of all servers, by their ids. */
+    /** Returns the locations of all servers, ordered by id. */
     public List<NodeLocation> locations() {
         return query(topology -> topology.nodes().stream().map(node -> node.location).toList());
     }
 
-    /** The servers whose volumes are not writable, or not certain to be there, by data center, rack and address. */
+    /**
+     * Returns the servers whose volumes are not writable or not confirmed to exist, sorted by data center, rack and
+     * address.
+     */
     public List<HeldBackNode> heldBack() {
         return query(HeldBackNode::of);
     }
 
-    /** All servers with the ids of their volumes, by data center, rack and address. Takes long in a large cluster. */
+    /** Returns all servers with their volume ids, sorted by data center, rack and address. Slow in a large cluster. */
     public List<NodeSummary> nodes() {
         return query(NodeSummary::of);
     }
 
-    /** True if the layout has volumes that will be writable as soon as the registry contains them. */
+    /** Returns whether the layout has volumes that become writable once committed to the registry. */
     public boolean isWaitingForRegistry(LayoutKey key) {
         return query(topology -> topology.isWaitingForRegistry(key));
     }
 
-    /** True if every volume has as many copies as its replication requires, wherever they are. */
+    /** Returns whether every volume has the required number of replicas, regardless of placement. */
     public boolean hasAllCopies() {
         return query(topology -> topology.repairable.hasAllCopies());
     }
 
-    /** How many volumes of each layout can take files. Holds the lock only for a moment. */
+    /** Returns the writable volume counts of each layout. Holds the lock only briefly. */
     public List<LayoutUse> layoutUse() {
         return query(topology -> topology.repairable.underReplicated(topology.layouts())).entrySet().stream()
                 .map(layout -> LayoutUse.of(layout.getKey(), writable(layout.getKey()), layout.getValue())).toList();
     }
 
-    /** All layouts with their writable volumes. */
+    /** Returns all layouts with their writable volumes. */
     public List<LayoutSummary> layouts() {
         return query(LayoutSummary::of);
     }
 
-    /** Statistics of the collections, by layout. */
+    /** Returns per-layout statistics for the selected collections. */
     public List<CollectionSummary> collections(Predicate<String> addLayout) {
         return query(topology -> CollectionSummary.of(topology, addLayout));
     }
 
-    /** Statistics of the erasure coded volumes, by id. */
+    /** Returns statistics for the erasure-coded volumes, sorted by id. */
     public List<EcUsage> ecUsage() {
         return query(EcUsage::of);
     }
 
-    /** Descriptions of volumes whose copies have different collections, replications or times to live; at most {@code limit}. */
+    /** Describes up to {@code limit} volumes whose replicas disagree on collection, replication or TTL. */
     public List<String> conflicts(int limit) {
         return query(topology -> topology.repairable.conflicts(limit));
     }
 
-    /** The volumes that the filter admits, with their copies, by id. */
+    /** Returns the volumes that match the filter, with their replicas, sorted by id. */
     public List<VolumeView> volumes(VolumeFilter filter) {
         return query(topology -> VolumeView.of(topology, filter));
     }
 
-    /** Why it is not certain how many copies a volume should have; empty if it is. */
+    /** Returns why a volume's desired replica count is uncertain, or an empty string if it is certain. */
     public String placementDoubt(VolumeId volume) {
         return query(topology -> Optional.ofNullable(topology.volume(volume.bits())).map(known -> known.placementDoubt()).orElse(""));
     }
 
-    /** Volumes with too few, too many or conflicting copies, by id. */
+    /** Returns the volumes that are under-replicated, over-replicated or have conflicting replicas, sorted by id. */
     public List<VolumeView> defects() {
         return query(topology -> topology.repairable.defects(topology.settings));
     }
 
     /**
-     * Excludes a volume from assignments until {@link #includeInAssignment}, unless no other volume of its layout has room.
+     * Excludes a volume from assignment until {@link #includeInAssignment} is called, unless no other volume in its
+     * layout has free space.
      *
      * @return false if it was not excluded
      */
@@ -420,12 +454,16 @@ public final class LiveTopology {
         });
     }
 
-    /** Bytes assigned to writers of a volume that are not known to be written yet. */
+    /** Returns the bytes assigned to a volume's writers that are not yet known to be written. */
     public long pendingBytes(VolumeId volume) {
         return query(topology -> Optional.ofNullable(topology.volume(volume.bits())).map(known -> known.load.pendingBytes()).orElse(0L));
     }
 
-    /** Updates a copy after a server vacuumed it. @param bytes its new size */
+    /**
+     * Updates a replica after its server vacuumed it.
+     *
+     * @param bytes the replica's new size
+     */
     public void rewritten(String nodeId, VolumeId volume, boolean readOnly, long bytes) {
         update(effects -> {
             topology.node(nodeId).ifPresent(node -> topology.rewritten(node, volume.bits(), readOnly, bytes));
@@ -434,12 +472,12 @@ public final class LiveTopology {
         });
     }
 
-    /** Connected servers that hold volumes of a collection, normal or erasure coded. */
+    /** Returns the connected servers that hold regular or erasure-coded volumes of a collection. */
     public List<NodeLocation> holders(String collection) {
         return query(topology -> topology.nodes().stream().filter(node -> node.holds(collection)).map(node -> node.location).toList());
     }
 
-    /** Removes all volumes of a collection from a server that deleted them. */
+    /** Removes a collection's volumes from a server that has deleted them. */
     public void collectionRemoved(String nodeId, String collection) {
         update(effects -> {
             topology.node(nodeId).ifPresent(node -> topology.removeCollection(node, collection, effects));
@@ -447,12 +485,16 @@ public final class LiveTopology {
         });
     }
 
-    /** Removes the empty layouts of a collection. @return false if there was none */
+    /**
+     * Removes a collection's empty layouts.
+     *
+     * @return false if there were none
+     */
     public boolean forgetCollection(String collection) {
         return update(_ -> topology.forgetEmptyLayouts(collection));
     }
 
-    /** Marks a copy of a volume as read-only or writable, as its server says. Unknown volumes are ignored. */
+    /** Marks a replica read-only or writable, as reported by its server. Unknown volumes are ignored. */
     public void markReadOnly(String host, int httpPort, VolumeId volume, boolean readOnly) {
         update(effects -> {
             topology.markReadOnly(host, httpPort, volume.bits(), readOnly, effects);
@@ -460,12 +502,12 @@ public final class LiveTopology {
         });
     }
 
-    /** The servers that hold each shard of an erasure coded volume, by shard id; empty if there are none. */
+    /** Returns the servers that hold each shard of an erasure-coded volume, by shard id; empty if there are none. */
     public Map<Integer, List<NodeLocation>> ecShards(VolumeId volume) {
         return query(topology -> EcShards.locations(topology.nodes(), volume.bits()));
     }
 
-    /** True if there are volumes of which several servers should have a copy. */
+    /** Returns whether any layout requires more than one replica. */
     public boolean hasReplication() {
         return query(topology -> topology.layouts().stream().anyMatch(layout -> layout.key.replication().copies() > 1));
     }

@@ -3,7 +3,7 @@ package dev.kelpfs.master.topology;
 import java.util.Collection;
 import java.util.List;
 
-/** Volumes that appeared on one server or disappeared from it. Ids are unsigned. */
+/** Volumes that were added to or removed from one server. Ids are unsigned. */
 public record LocationChange(
         NodeLocation location, List<Integer> newVolumes, List<Integer> removedVolumes, List<Integer> newEcVolumes,
         List<Integer> removedEcVolumes) {

@@ -12,16 +12,16 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** A volume server in the topology. Guarded by the topology's lock. */
+/** A volume server in the topology. Guarded by the topology lock. */
 final class Node {
-    /** This many EC shards take one slot. */
+    /** Number of EC shards that occupy one volume slot. */
     private static final int SHARDS_PER_SLOT = 10;
 
     final String id;
     NodeLocation location;
     private List<NodeLocation> alone = List.of();
     String host;
-    /** The heartbeat stream that it is bound to. */
+    /** The heartbeat stream bound to this server. */
     HeartbeatSession stream;
     List<String> directoryIds = List.of();
     final NodeDisks disks = new NodeDisks();
@@ -29,20 +29,22 @@ final class Node {
     /** XOR of the hashes of all reported replicas. */
     long digest;
     final EcShards ecShards = new EcShards();
-    /** Volumes that have files on the server but are not served: of an unsupported format, damaged, or incomplete. */
+    /**
+     * Volumes that exist on disk but are not served because they are corrupt, incomplete or in an unsupported format.
+     */
     final SortedSet<Integer> unserved = new TreeSet<>(Integer::compareUnsigned);
-    /** Slots reserved for volumes that are being made. */
+    /** Slots reserved for volumes being created. */
     final Map<DiskType, Long> reservedSlots = new HashMap<>();
     long lastHeartbeatNanos;
     /** How certain the leader is that the server is up. */
     NodeLiveness liveness = NodeLiveness.CONFIRMED;
-    /** The server is a process of Kelp and knows {@code kelp_pb}. */
+    /** True if this is a Kelp server, which supports {@code kelp_pb}. */
     boolean isKelp;
-    /** No heartbeat came for too long. Its volumes are not writable until the next one. */
+    /** True if heartbeats have timed out. The server's volumes are not writable until the next heartbeat. */
     boolean silent;
-    /** An operator put it into maintenance, so it gets no new volumes. */
+    /** True if an operator put the server into maintenance mode, in which it gets no new volumes. */
     boolean inMaintenance;
-    /** Why its volumes are not writable; empty if they may be. */
+    /** Why the server's volumes are not writable; empty if they may be. */
     String unassignableReason = "";
 
     Node(String id, NodeLocation location, String host, HeartbeatSession stream) {
@@ -52,18 +54,18 @@ final class Node {
         this.stream = stream;
     }
 
-    /** Its location as a list, the same object for all volumes that have no other copies. */
+    /** Returns this server's location as a singleton list, shared by all its unreplicated volumes. */
     List<NodeLocation> alone() {
         if (alone.isEmpty() || alone.getFirst() != location) alone = List.of(location);
         return alone;
     }
 
-    /** Its disk types, sorted, including those that only its volumes or shards name. */
+    /** Returns the server's disk types in sorted order, including those referenced only by its volumes or shards. */
     Set<DiskType> diskTypes() {
         Set<DiskType> types = new TreeSet<>(disks.types());
         DiskType last = null;
         for (Replica replica : replicas.values()) {
-            // Nearly all are of the same type.
+            // Almost all replicas have the same disk type.
             if (replica.key.diskType() == last) continue;
             last = replica.key.diskType();
             types.add(last);
@@ -72,7 +74,7 @@ final class Node {
         return types;
     }
 
-    /** The number of its volumes, by disk type. */
+    /** Returns the server's volume count by disk type. */
     Map<DiskType, Long> volumesByType() {
         Map<DiskType, Long> counts = new LinkedHashMap<>();
         replicas.values().forEach(replica -> counts.merge(replica.key.diskType(), 1L, Long::sum));
@@ -89,7 +91,7 @@ final class Node {
 
     long freeSlots(DiskType type) {
         long local = 0;
-        // Every placement asks all servers, so this is a plain loop.
+        // Called for every server on every placement, so use a plain loop.
         for (Replica replica : replicas.values()) {
             if (!replica.isRemote() && replica.key.diskType().equals(type)) local++;
         }
@@ -106,13 +108,13 @@ final class Node {
         return address.host().equals(wantedHost) && address.httpPort() == httpPort;
     }
 
-    /** True if it has a volume of the collection, normal or erasure coded. */
+    /** Returns whether the server has a regular or erasure-coded volume of the collection. */
     boolean holds(String collection) {
         return replicas.values().stream().anyMatch(replica -> replica.key.collection().text().equals(collection))
                 || ecShards.all().stream().anyMatch(shards -> shards.getCollection().equals(collection));
     }
 
-    /** True if files may be assigned to its volumes. */
+    /** Returns whether files may be assigned to the server's volumes. */
     boolean isAssignable() {
         return !silent && unassignableReason.isEmpty();
     }

@@ -11,14 +11,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The disks of a server by type, as last reported. Guarded by the topology's lock. */
+/** A server's last reported disks, by type. Guarded by the topology lock. */
 final class NodeDisks {
     private final SortedMap<DiskType, Long> maxVolumes = new TreeMap<>();
     private final SortedMap<DiskType, Long> totalBytes = new TreeMap<>();
     private final SortedMap<DiskType, Long> freeBytes = new TreeMap<>();
     private List<DiskTag> tags = List.of();
 
-    /** Updates the values that a heartbeat contains; the others stay. A maximum of 0 means that none was given. */
+    /** Updates the values present in a heartbeat and keeps the rest. A maximum of 0 means unspecified. */
     void update(Heartbeat heartbeat) {
         for (OfDiskType maximum : heartbeat.getMaxVolumeCountsList()) {
             if (maximum.getNumber() != 0) maxVolumes.put(new DiskType(maximum.getDiskType()), maximum.getNumber());
@@ -28,7 +28,7 @@ final class NodeDisks {
         if (heartbeat.getDiskTagsCount() > 0) tags = List.copyOf(heartbeat.getDiskTagsList());
     }
 
-    /** The disk types for which the server reported a maximum number of volumes. */
+    /** Returns the disk types for which the server reported a maximum volume count. */
     Set<DiskType> types() {
         return Collections.unmodifiableSet(maxVolumes.keySet());
     }

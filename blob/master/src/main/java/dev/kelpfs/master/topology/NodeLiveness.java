@@ -1,11 +1,11 @@
 package dev.kelpfs.master.topology;
 
-/** How certain the leader is that a server is up, the most certain first. */
+/** How certain the leader is that a server is up, from most to least certain. */
 public enum NodeLiveness {
-    /** Its heartbeat stream is open. */
+    /** The server's heartbeat stream is open. */
     CONFIRMED,
-    /** The registry lists it as up, and it answered a ping. */
+    /** The registry lists the server as up, and it responded to a ping. */
     REACHABLE,
-    /** The registry lists it as up. */
+    /** The registry lists the server as up. */
     PRESUMED
 }

@@ -4,15 +4,15 @@ import dev.kelpfs.repair.cluster.ServerPlace;
 import java.util.Comparator;
 
 /**
- * The addresses of a volume server and its place in the topology.
+ * A volume server's addresses and position in the topology.
  *
- * @param nodeId unique id of the server
+ * @param nodeId unique server id
  * @param url {@code host:port} of its HTTP listener
- * @param publicUrl the address that clients outside the cluster use
+ * @param publicUrl the address used by clients outside the cluster
  */
 public record NodeLocation(String nodeId, String url, String publicUrl, int grpcPort, String dataCenter, String rack)
         implements ServerPlace {
-    /** By data center, rack and address. */
+    /** Orders by data center, rack and address. */
     static final Comparator<NodeLocation> BY_PLACE =
             Comparator.comparing(NodeLocation::dataCenter).thenComparing(NodeLocation::rack).thenComparing(NodeLocation::url);
 

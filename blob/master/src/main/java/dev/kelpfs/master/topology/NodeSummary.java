@@ -6,9 +6,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A snapshot of a server, with all disk types together.
+ * A snapshot of a server, aggregated over all disk types.
  *
- * @param volumeIdsByType ids in ascending order, one list for each type of disk
+ * @param volumeIdsByType volume ids in ascending order, one list per disk type
  * @param problem why its volumes are not writable; empty if they are
  */
 public record NodeSummary(
@@ -21,7 +21,7 @@ public record NodeSummary(
         return volumeIdsByType.stream().mapToLong(List::size).sum();
     }
 
-    /** All servers, by data center, rack and address. */
+    /** Returns all servers, sorted by data center, rack and address. */
     static List<NodeSummary> of(Topology topology) {
         return topology.nodes().stream()
                 .map(NodeSummary::of)

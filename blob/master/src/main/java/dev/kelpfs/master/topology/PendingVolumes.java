@@ -6,20 +6,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * The volumes that have pending bytes, and some that had until a moment ago. With it, nobody has to look at all volumes to find these few.
- * Safe for all threads.
+ * The set of volumes that have, or very recently had, pending bytes. Avoids scanning all volumes to find these few.
+ * Thread-safe.
  *
- * <p>Invariant: a volume with pending bytes is in it, or the thread that has assigned the first of them is about to add it.
+ * <p>Invariant: a volume with pending bytes is in the set, or the thread that assigned its first pending bytes is about
+ * to add it.
  */
 final class PendingVolumes {
     private final Set<VolumeId> volumes = ConcurrentHashMap.newKeySet();
 
-    /** Adds a volume, after its first bytes became pending. */
+    /** Adds a volume after its first bytes became pending. */
     void add(VolumeId volume) {
         volumes.add(volume);
     }
 
-    /** Takes a heartbeat of a server as a report of those of its volumes that have pending bytes. Needs the topology's lock. */
+    /**
+     * Treats a server's heartbeat as a size report for its volumes that have pending bytes. The caller must hold the
+     * topology lock.
+     */
     void release(Node node, long nowNanos) {
         if (volumes.size() > node.replicas.size()) {
             for (Replica replica : node.replicas.values()) release(replica, nowNanos);
@@ -36,13 +40,17 @@ final class PendingVolumes {
         if (load.hasPending()) load.report(replica.bytes, replica.compactRevision(), nowNanos);
     }
 
-    /** Passes on all volumes and drops those that have nothing pending. @param hasPending may be called twice for a volume */
+    /**
+     * Visits all volumes and drops those with nothing pending.
+     *
+     * @param hasPending may be called twice for a volume
+     */
     @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // The set is concurrent.
     void visit(Predicate<VolumeId> hasPending) {
         for (VolumeId volume : volumes) {
             if (hasPending.test(volume)) continue;
             volumes.remove(volume);
-            // Bytes may have become pending before it was removed, by a thread that added it then.
+            // Recheck: another thread may have added pending bytes and re-added the volume just before the removal.
             if (hasPending.test(volume)) volumes.add(volume);
         }
     }

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The registry's entry of one server.
+ * A server's registry entry.
  *
- * @param node empty if the registry does not have the server
- * @param replicas by volume id; they need not have the ids of the server and the volume
- * @param shards of erasure coded volumes, by volume id
- * @param missing volumes that it had and does not report any more, by volume id
+ * @param node empty if the server is not in the registry
+ * @param replicas replicas by volume id; their server and volume id fields may be unset
+ * @param shards EC shards by volume id
+ * @param missing volumes that the server used to hold but no longer reports, by volume id
  */
 public record Registration(
         Optional<RegisteredNode> node, Map<Integer, RegisteredReplica> replicas, Map<Integer, RegisteredShards> shards,

@@ -15,24 +15,26 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Computes the changes that make the registry's entry of one server equal to the topology. Replicas that are already equal are
- * marked as registered. Guarded like {@link Topology}.
+ * Computes the changes that bring a server's registry entry in sync with the topology. Replicas that already match are
+ * marked as registered. Guarded by the same lock as {@link Topology}.
  *
- * <p>A volume that a server had and does not report any more is deleted only if the server said so. Otherwise it is missing there:
- * its disk may not be mounted. It stays missing until it is reported again, has all its copies elsewhere, expires, or an operator
- * gives it up.
+ * <p>A volume that a server no longer reports is deleted only if the server reported the deletion. Otherwise it is
+ * recorded as missing, since its disk may just be unmounted. It stays missing until it is reported again, is fully
+ * replicated elsewhere, expires, or is dropped by an operator.
  */
 final class RegistryDiff {
-    /** At most so many replicas go into one command; the next comparison finds the rest. */
+    /** Maximum number of replicas per command; the next comparison picks up the rest. */
     private static final int MAX_REPLICAS = 20_000;
-    /** The same limit for erasure coded volumes. */
+    /** Maximum number of erasure-coded volumes per command. */
     private static final int MAX_SHARDED = 20_000;
 
     private RegistryDiff() {}
 
     /**
-     * @param registered the registry's entry of the server
-     * @param nowEpochSeconds stored as the time at which a server went down or a volume was first missing
+     * Adds one server's differences to {@code change}.
+     *
+     * @param registered the server's registry entry
+     * @param nowEpochSeconds recorded as the time the server went down or a volume went missing
      */
     static void collect(
             Topology topology, String nodeId, Registration registered, long nowEpochSeconds, ChangeRegistry.Builder change) {
@@ -54,7 +56,7 @@ final class RegistryDiff {
         if (node.stream.isEstablished) collectFound(topology, node, registered.missing(), nowEpochSeconds, change);
     }
 
-    /** The server left before the registry had heard of its deletions. */
+    /** Collects deletions that had not reached the registry when the server disconnected. */
     private static void collectDeleted(Topology topology, String nodeId, Registration registered, ChangeRegistry.Builder change) {
         for (Integer id : registered.replicas().keySet()) {
             if (topology.deletions.has(nodeId, id)) change.addRemovedReplicas(name(nodeId, id));
@@ -74,7 +76,7 @@ final class RegistryDiff {
             if (known != null && replica.isRegisteredAs(known, limit)) topology.registered(replica);
             else if (change.getReplicasCount() < MAX_REPLICAS) change.addReplicas(replica.registration(limit));
         }
-        // The stream may be a leftover of a lost connection, whose list lacks the volumes made since.
+        // The stream may be a leftover from a lost connection, whose list lacks any volumes created since.
         if (!node.stream.isEstablished) return;
         for (Map.Entry<Integer, RegisteredReplica> known : registered.entrySet()) {
             int id = known.getKey();
@@ -85,7 +87,7 @@ final class RegistryDiff {
         }
     }
 
-    /** The entry of a registered copy that is missing on a server. */
+    /** Builds the missing-volume entry for a registered replica. */
     private static MissingVolume missing(RegisteredReplica known, int volumeId, String nodeId, long sinceEpochSeconds) {
         return MissingVolume.newBuilder()
                 .setNodeId(nodeId)
@@ -97,7 +99,7 @@ final class RegistryDiff {
                 .build();
     }
 
-    /** The same for shards. */
+    /** Builds the missing-volume entry for registered shards. */
     private static MissingVolume missing(RegisteredShards known, String nodeId, long sinceEpochSeconds) {
         return MissingVolume.newBuilder()
                 .setNodeId(nodeId)
@@ -112,7 +114,7 @@ final class RegistryDiff {
         return ReplicaName.newBuilder().setNodeId(nodeId).setVolumeId(volumeId).build();
     }
 
-    /** Removes the entries of missing volumes that are not missed any more. */
+    /** Removes the entries of volumes that are no longer missing. */
     private static void collectFound(
             Topology topology, Node node, Map<Integer, MissingVolume> missing, long nowEpochSeconds, ChangeRegistry.Builder change) {
         for (MissingVolume volume : missing.values()) {
@@ -127,13 +129,13 @@ final class RegistryDiff {
         int id = missing.getVolumeId();
         int shards = missing.getShardBits();
         boolean isBack = shards == 0 ? node.replicas.contains(id) : (node.ecShards.bits(id) & shards) == shards;
-        // The registry lists unserved volumes with the server.
+        // Unserved volumes are recorded in the server's own registry entry.
         if (isBack || node.unserved.contains(id)) return false;
         int copies = shards == 0 ? ReplicaPlacement.fromByte(missing.getReplicaPlacement()).copies() : 1;
         return !topology.hasCopies(id, copies) && !isExpired(missing, nowEpochSeconds);
     }
 
-    /** Its last file was stored before it was missing. */
+    /** Returns whether the volume's TTL has expired, given that its last write preceded its disappearance. */
     private static boolean isExpired(MissingVolume missing, long nowEpochSeconds) {
         Ttl ttl = Ttl.fromWire(missing.getTtl());
         return !ttl.isNone() && nowEpochSeconds - missing.getSinceEpochSeconds() > TimeUnit.MINUTES.toSeconds(ttl.minutes());

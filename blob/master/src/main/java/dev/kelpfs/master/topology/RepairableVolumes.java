@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The volumes whose copies a repair may have to change. Kept up to date, because a look at all volumes takes long in a large cluster.
- * Guarded by the topology's lock.
+ * The volumes whose replicas may need repair. Maintained incrementally, because scanning all volumes is slow in a large
+ * cluster. Guarded by the topology lock.
  */
 final class RepairableVolumes {
     private final Set<TopologyVolume> volumes = new HashSet<>();
 
-    /** Looks at a volume again, after its copies changed. */
+    /** Re-evaluates a volume after its replicas changed. */
     void update(TopologyVolume volume) {
         boolean isRepairable = volume.mayNeedRepair();
         if (isRepairable && !volume.isRepairable) volumes.add(volume);
@@ -31,7 +31,7 @@ final class RepairableVolumes {
         return volumes.stream().allMatch(volume -> volume.replicas.size() == volume.key().replication().copies());
     }
 
-    /** The number of volumes with too few copies, of every layout. */
+    /** Returns the number of under-replicated volumes in each layout. */
     Map<LayoutKey, Integer> underReplicated(Collection<Layout> layouts) {
         Map<LayoutKey, Integer> counts = new LinkedHashMap<>();
         layouts.forEach(layout -> counts.put(layout.key, 0));
@@ -41,13 +41,13 @@ final class RepairableVolumes {
         return counts;
     }
 
-    /** The volumes with too few, too many or conflicting copies, by id. */
+    /** Returns the volumes that are under-replicated, over-replicated or have conflicting replicas, sorted by id. */
     List<VolumeView> defects(TopologySettings settings) {
         return volumes.stream().filter(volume -> !volume.defect(settings).isEmpty()).map(volume -> VolumeView.of(volume, settings))
                 .sorted(Comparator.comparing(VolumeView::id)).toList();
     }
 
-    /** Descriptions of volumes with conflicting copies; at most {@code limit}. */
+    /** Describes up to {@code limit} volumes with conflicting replicas. */
     List<String> conflicts(int limit) {
         return volumes.stream().map(TopologyVolume::conflict).filter(text -> !text.isEmpty()).sorted().limit(limit).toList();
     }

@@ -5,13 +5,14 @@ import dev.kelpfs.wire.kelp.RegisteredReplica;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
 import org.jspecify.annotations.Nullable;
 
-/** One copy of a volume on one server. Guarded by the topology's lock. */
+/** One replica of a volume on one server. Guarded by the topology lock. */
 final class Replica {
     final Node node;
     final TopologyVolume volume;
     final LayoutKey key;
 
-    // As last reported, or as requested by the master when the volume was made. Fields of their own, because there may be millions.
+    // Last reported values, or those the master requested at creation. Stored as plain fields because there may be
+    // millions of replicas.
     private VolumeKind kind;
     private long files;
     private int compactRevision;
@@ -21,16 +22,16 @@ final class Replica {
     long deletedBytes;
     boolean readOnly;
 
-    /** The hash of the report in the server's digest; 0 before the first report. */
+    /** This replica's contribution to the server's digest; 0 before the first report. */
     long hash;
-    /** True once a heartbeat listed it. */
+    /** True once a heartbeat has listed this replica. */
     boolean reported;
     long createdNanos;
-    /** A list of its server did not contain it, but that list may be outdated. */
+    /** True if the replica was absent from a volume list that may be stale. */
     boolean missingFromReport;
-    /** It was first reported when its server connected, not changed since. */
+    /** True if the replica was first reported when its server connected and has not changed since. */
     boolean reportedAtConnect;
-    /** The placement in the registry, if that asks for more copies than the server did when it connected. */
+    /** The placement in the registry, if it requires more replicas than the one the server reported on connecting. */
     @Nullable ReplicaPlacement formerPlacement;
     /** True once the registry contains {@link #registration}. */
     boolean inRegistry;
@@ -47,7 +48,11 @@ final class Replica {
         return volume.id.bits();
     }
 
-    /** Takes over a report. @param reported the kind of the volume, with the key that it had */
+    /**
+     * Updates this replica from a report.
+     *
+     * @param reported the volume's kind, with an unchanged layout key
+     */
     void set(VolumeKind reported, VolumeInformationMessage info) {
         kind = reported;
         bytes = info.getSize();
@@ -94,8 +99,8 @@ final class Replica {
     }
 
     /**
-     * Compares the placement with that in the registry. A server that comes back and asks for fewer copies may have lost the file that
-     * says how many. So the registry keeps the old one, until the placement is changed while the server is connected.
+     * Compares the placement with the registry's. A server that reconnects with a lower replica count may have lost the
+     * file that records it, so the registry keeps the old placement until it is changed while the server is connected.
      */
     void checkPlacement(@Nullable RegisteredReplica registered) {
         formerPlacement = null;
@@ -104,7 +109,7 @@ final class Replica {
         if (before.copies() > key.replication().copies()) formerPlacement = before;
     }
 
-    /** True if this is the entry that the registry should contain. Looks at no ids, and makes no objects. */
+    /** Returns whether the given registry entry matches this replica. Ignores ids and does not allocate. */
     boolean isRegisteredAs(RegisteredReplica registered, long sizeLimitBytes) {
         return registered.getFull() == isFull(sizeLimitBytes)
                 && registered.getReadOnly() == readOnly
@@ -118,7 +123,7 @@ final class Replica {
         return formerPlacement == null ? kind.report().getReplicaPlacement() : formerPlacement.toByte();
     }
 
-    /** The entry that the registry should contain. */
+    /** Returns the expected registry entry. */
     RegisteredReplica registration(long sizeLimitBytes) {
         return RegisteredReplica.newBuilder()
                 .setNodeId(node.id)

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What servers said that they deleted, until the registry has forgotten it too. A volume that is in the registry, is not
- * reported and was not deleted is missing: its disk may not be mounted. Guarded by the topology's lock.
+ * Deletions reported by servers, kept until the registry reflects them. A registered volume that is neither reported
+ * nor deleted is missing; its disk may be unmounted. Guarded by the topology lock.
  */
 final class ReportedDeletions {
     /** Volume ids by node id. */
@@ -31,19 +31,19 @@ final class ReportedDeletions {
         return shards.getOrDefault(nodeId, Map.of()).getOrDefault(volumeId, 0);
     }
 
-    /** The server has the volume again. */
+    /** Cancels a deletion because the server has the volume again. */
     void revoke(String nodeId, int volumeId) {
         Set<Integer> ofNode = volumes.get(nodeId);
         if (ofNode != null) ofNode.remove(volumeId);
     }
 
-    /** The server has these shards again. */
+    /** Cancels a deletion because the server has these shards again. */
     void revokeShards(String nodeId, int volumeId, int shardBits) {
         Map<Integer, Integer> ofNode = shards.get(nodeId);
         if (ofNode != null) ofNode.computeIfPresent(volumeId, (_, bits) -> (bits & ~shardBits) == 0 ? null : bits & ~shardBits);
     }
 
-    /** Forgets the deletions of volumes that are not in the registry any more. */
+    /** Drops the deletions of volumes that are no longer in the registry. */
     void retain(String nodeId, Set<Integer> registeredVolumes, Set<Integer> registeredShards) {
         volumes.computeIfPresent(nodeId, (_, ofNode) -> ofNode.retainAll(registeredVolumes) && ofNode.isEmpty() ? null : ofNode);
         shards.computeIfPresent(nodeId, (_, ofNode) ->

@@ -29,12 +29,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers, volumes and layouts that the leader knows, and the rules that change them. It has no lock, clock or I/O of its
- * own: callers pass in the time, and collect external effects in {@link TopologyEffects}. Guarded by the lock of
- * {@link LiveTopology}.
+ * The leader's view of servers, volumes and layouts, and the rules for updating it. Has no lock, clock or I/O: callers
+ * pass in the time and collect side effects in {@link TopologyEffects}. Guarded by the {@link LiveTopology} lock.
  *
- * <p>Invariants: every replica is listed by exactly one node and by its volume; a volume has at least one replica; a volume is
- * only in the layout of its first replica; {@link TopologySnapshot} shows what {@link #publish} last computed.
+ * <p>Invariants: every replica is listed by exactly one node and by its volume; every volume has at least one replica;
+ * a volume belongs only to the layout of its first replica; {@link TopologySnapshot} reflects the last
+ * {@link #publish}.
  */
 final class Topology {
     private static final long SILENT_AFTER_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -45,17 +45,17 @@ final class Topology {
     private final SortedMap<String, Node> nodes = new TreeMap<>();
     private final VolumeMap<TopologyVolume> volumes = new VolumeMap<>();
     final RepairableVolumes repairable = new RepairableVolumes();
-    /** Those that only the passing time will open for writers. */
+    /** Volumes that will become writable again once their reopen delay elapses. */
     private final Set<TopologyVolume> reopening = new LinkedHashSet<>();
     private final VolumeKinds kinds = new VolumeKinds();
     private final Map<LayoutKey, Layout> layouts = new LinkedHashMap<>();
-    /** Volumes whose writability may have changed in this update. In order, so that equal updates have equal results. */
+    /** Volumes whose writability may have changed in this update. Insertion-ordered to keep updates deterministic. */
     private final Set<TopologyVolume> changedVolumes = new LinkedHashSet<>();
-    /** Layouts that lost their last volume in this update, and may have got another one since. */
+    /** Layouts that lost their last volume in this update; they may have gained another since. */
     private final Set<Layout> emptiedLayouts = new LinkedHashSet<>();
-    /** Erasure coded volumes whose shard locations may have changed in this update. */
+    /** Erasure-coded volumes whose shard locations may have changed in this update. */
     private final Set<Integer> changedEcVolumes = new HashSet<>();
-    /** Of erasure coded volumes; those with the default ratio are left out. */
+    /** Shard ratios of erasure-coded volumes, omitting those with the default ratio. */
     private final Map<Integer, ShardRatio> shardRatios = new HashMap<>();
     final ReportedDeletions deletions = new ReportedDeletions();
 
@@ -89,10 +89,10 @@ final class Topology {
         effects.signalChange();
     }
 
-    /** Adds a server, or gives the known one with this id its new stream and location. */
+    /** Adds a server, or updates the stream and location of the existing server with this id. */
     Node connectNode(String id, NodeLocation location, String host, HeartbeatSession stream, long nowNanos, TopologyEffects effects) {
         for (Node other : List.copyOf(nodes.values())) {
-            // A server with the same address and another id was renamed, so the old entry is removed.
+            // The same address with a different id means the server was renamed, so remove the old entry.
             if (!other.id.equals(id) && other.location.url().equals(location.url())) removeNode(other, "replaced by " + id, effects);
         }
         Node known = nodes.get(id);
@@ -131,7 +131,9 @@ final class Topology {
         return node;
     }
 
-    /** Removes a server and its volumes from the topology. The registry keeps the volumes and marks the server as down. */
+    /**
+     * Removes a server and its volumes from the topology. The registry keeps the volumes and marks the server as down.
+     */
     void removeNode(Node node, String reason, TopologyEffects effects) {
         node.stream.ended = true;
         effects.end(node.stream, reason);
@@ -145,14 +147,14 @@ final class Topology {
         effects.signalChange();
     }
 
-    /** Removes the server of a stream that ended, unless it has a newer stream. */
+    /** Removes the server whose stream ended, unless it has a newer stream. */
     void streamEnded(HeartbeatSession stream, TopologyEffects effects) {
         Node node = stream.node;
         if (node == null || stream.ended || node.stream != stream) return;
         removeNode(node, "heartbeat stream ended", effects);
     }
 
-    /** Marks servers without heartbeats as silent, later removes them, and has full volumes evaluated again. */
+    /** Marks servers with overdue heartbeats as silent, eventually removes them, and re-evaluates full volumes. */
     void tick(long nowNanos, TopologyEffects effects) {
         for (Node node : List.copyOf(nodes.values())) {
             long silentNanos = nowNanos - node.lastHeartbeatNanos;
@@ -163,7 +165,7 @@ final class Topology {
                 node.replicas.values().forEach(replica -> changedVolumes.add(replica.volume));
             }
         }
-        // Reports have all others looked at. There may be millions, most of them full for good.
+        // All other volumes are re-evaluated when reported. There may be millions, most of them permanently full.
         changedVolumes.addAll(reopening);
         snapshot.pending.visit(id -> {
             TopologyVolume volume = volumes.get(id.bits());
@@ -173,12 +175,12 @@ final class Topology {
         });
     }
 
-    /** Takes a heartbeat as a report of those of the server's volumes that have pending bytes. */
+    /** Treats a heartbeat as a size report for the server's volumes that have pending bytes. */
     void releasePendingBytes(Node node, long nowNanos) {
         snapshot.pending.release(node, nowNanos);
     }
 
-    /** Notes that a heartbeat came. */
+    /** Records the arrival of a heartbeat. */
     void heartbeatReceived(Node node, long nowNanos, TopologyEffects effects) {
         node.lastHeartbeatNanos = nowNanos;
         if (!node.silent) return;
@@ -187,7 +189,7 @@ final class Topology {
         node.replicas.values().forEach(replica -> changedVolumes.add(replica.volume));
     }
 
-    /** Adds or updates a copy of a volume on a server. */
+    /** Adds or updates a replica on a server. */
     Replica putReplica(Node node, VolumeInformationMessage info, TopologyEffects effects) {
         VolumeKind kind = kinds.of(info);
         Replica known = node.replicas.get(info.getId());
@@ -236,7 +238,7 @@ final class Topology {
         }
     }
 
-    /** Removes all volumes of a collection from a server. */
+    /** Removes a collection's volumes from a server. */
     void removeCollection(Node node, String collection, TopologyEffects effects) {
         for (Replica replica : List.copyOf(node.replicas.values())) {
             if (!replica.key.collection().text().equals(collection)) continue;
@@ -249,7 +251,7 @@ final class Topology {
         changeShards(node, shards -> shards.removeCollection(collection), effects);
     }
 
-    /** Changes the EC shards of a server. */
+    /** Applies a change to a server's EC shards. */
     void changeShards(Node node, Consumer<EcShards> change, TopologyEffects effects) {
         SortedMap<Integer, RegisteredShards> before = node.ecShards.registration(node.id);
         change.accept(node.ecShards);
@@ -270,14 +272,15 @@ final class Topology {
         for (Node node : nodes.values()) {
             Replica replica = node.hasAddress(host, httpPort) ? node.replicas.get(volumeId) : null;
             if (replica == null || replica.readOnly == readOnly) continue;
-            // The hash stays as it is, because the digest covers what heartbeats reported. The next heartbeat brings this change too.
+            // Leave the hash unchanged: the digest covers only what heartbeats reported, and the next heartbeat will
+            // carry this change.
             replica.readOnly = readOnly;
             changedVolumes.add(replica.volume);
             effects.registryDiffers(node.id);
         }
     }
 
-    /** Excludes a volume from assignments, unless no other volume of its layout has room. */
+    /** Excludes a volume from assignment, unless no other volume in its layout has free space. */
     boolean excludeFromAssignment(int volumeId) {
         TopologyVolume volume = volumes.get(volumeId);
         if (volume == null) return false;
@@ -297,7 +300,7 @@ final class Topology {
         changedVolumes.add(volume);
     }
 
-    /** Updates a copy after its server vacuumed it. The next heartbeat reports the same. */
+    /** Updates a replica after its server vacuumed it, ahead of the heartbeat that reports the same. */
     void rewritten(Node node, int volumeId, boolean readOnly, long bytes) {
         Replica replica = node.replicas.get(volumeId);
         if (replica == null) return;
@@ -306,14 +309,14 @@ final class Topology {
         changedVolumes.add(replica.volume);
     }
 
-    /** Notes that the registry contains this replica as it is. */
+    /** Records that the registry is up to date for this replica. */
     void registered(Replica replica) {
         if (replica.inRegistry) return;
         replica.inRegistry = true;
         changedVolumes.add(replica.volume);
     }
 
-    /** The layout with this key, created if it does not exist. */
+    /** Returns the layout with this key, creating it if necessary. */
     Layout layout(LayoutKey key) {
         return layouts.computeIfAbsent(key, Layout::new);
     }
@@ -322,7 +325,9 @@ final class Topology {
         return Optional.ofNullable(layouts.get(key));
     }
 
-    /** The servers with disks of a type as candidates for new volumes. Reserved slots do not count as free. */
+    /**
+     * Returns the servers with the given disk type as candidates for new volumes. Reserved slots do not count as free.
+     */
     List<CandidateNode> candidates(DiskType type, long nowNanos) {
         List<CandidateNode> candidates = new ArrayList<>();
         for (Node node : nodes.values()) {
@@ -349,18 +354,21 @@ final class Topology {
                         && volume.replicas.stream().anyMatch(replica -> !replica.inRegistry && replica.node.isAssignable()));
     }
 
-    /** Whether a repair may have to change the copies of a volume. */
+    /** Returns whether a volume's replicas may need repair. */
     boolean mayNeedRepair(int volumeId) {
         TopologyVolume volume = volumes.get(volumeId);
         return volume != null && volume.isRepairable;
     }
 
-    /** Whether some server has shards of a volume. */
+    /** Returns whether any server has shards of a volume. */
     boolean hasShards(int volumeId) {
         return snapshot.ecLocations.containsKey(new VolumeId(volumeId));
     }
 
-    /** True if connected servers report so many copies of a volume, or enough of its shards to read it. */
+    /**
+     * Returns whether connected servers report at least the given number of replicas of a volume, or enough shards to
+     * read it.
+     */
     boolean hasCopies(int volumeId, int copies) {
         TopologyVolume volume = volumes.get(volumeId);
         long reported = volume == null ? 0 : volume.replicas.stream()
@@ -377,7 +385,7 @@ final class Topology {
         changedVolumes.add(volume);
     }
 
-    /** Notes that a server of the volume is more or less certain to be up, which decides on how soon it is picked. */
+    /** Handles a liveness change of one of the volume's servers, which affects the volume's priority for assignment. */
     void livenessChanged(TopologyVolume volume) {
         WritableVolume published = volume.writableVolume;
         if (published == null || published.liveness() == volume.liveness().ordinal()) return;
@@ -385,7 +393,7 @@ final class Topology {
         changedVolumes.add(volume);
     }
 
-    /** Ends an update: evaluates the changed volumes and publishes the tables. */
+    /** Completes an update: evaluates the changed volumes and publishes the tables. */
     void publish(long nowNanos, TopologyEffects effects) {
         for (TopologyVolume volume : changedVolumes) {
             if (snapshot.ecLocations.containsKey(volume.id)) changedEcVolumes.add(volume.id.bits());
@@ -439,7 +447,7 @@ final class Topology {
         else set.remove(id);
     }
 
-    /** Whether the volume was encoded after the last change of every plain copy. */
+    /** Returns whether the volume was encoded after the last modification of every regular replica. */
     private boolean areShardsNewer(int volumeId) {
         TopologyVolume plain = volumes.get(volumeId);
         if (plain == null) return true;
@@ -448,7 +456,7 @@ final class Topology {
                 .allMatch(replica -> TimeUnit.SECONDS.toNanos(replica.modifiedEpochSeconds()) < encodeEpochNanos);
     }
 
-    /** Notes the ratios of all erasure coded volumes, which heartbeats do not contain. */
+    /** Sets the shard ratios of all erasure-coded volumes, which heartbeats do not carry. */
     void shardRatios(Map<VolumeId, ShardRatio> known) {
         shardRatios.keySet().removeIf(id -> !known.containsKey(new VolumeId(id)));
         known.forEach((id, ratio) -> {
@@ -467,7 +475,7 @@ final class Topology {
         if (layout.volumes.size() == 0) emptiedLayouts.add(layout);
     }
 
-    /** Publishes the locations of a volume after they changed. */
+    /** Publishes a volume's locations after a change. */
     private void locationsChanged(TopologyVolume volume) {
         volume.isOutdated = true;
         changedVolumes.add(volume);

@@ -8,9 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The external effects of one update: changes for clients, servers to compare with the registry, and streams to close. */
+/**
+ * The side effects of one update: changes to announce to clients, servers to compare with the registry, and streams to
+ * close.
+ */
 final class TopologyEffects {
-    /** The changes on one server. A volume that was removed and added again did not change. */
+    /** The net changes on one server. Removing and re-adding a volume cancels out. */
     private static final class Changed {
         final Set<Integer> added = new TreeSet<>(Integer::compareUnsigned);
         final Set<Integer> gone = new TreeSet<>(Integer::compareUnsigned);
@@ -49,12 +52,12 @@ final class TopologyEffects {
         ecVolumes.computeIfAbsent(location, _ -> new Changed()).remove(volume);
     }
 
-    /** The registry's entry of this server may be outdated. */
+    /** Flags the server's registry entry as possibly stale. */
     void registryDiffers(String nodeId) {
         nodesToCompare.add(nodeId);
     }
 
-    /** A server joined that was not connected before. */
+    /** Records that a previously unconnected server joined. */
     void serverJoined(String nodeId) {
         joinedServers.add(nodeId);
     }
@@ -67,7 +70,7 @@ final class TopologyEffects {
         streamsToClose.add(new StreamToClose(stream, reason));
     }
 
-    /** Threads that wait for a writable volume should check again. */
+    /** Requests a wake-up of the threads waiting for a writable volume. */
     void signalChange() {
         changed = true;
     }

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Builds the topology message of VolumeList, with the counters of the disks summed up for each level. Guarded like
+ * Builds the topology message for VolumeList, aggregating disk counters at each level. Guarded by the same lock as
  * {@link Topology}.
  */
 final class TopologyMessages {
@@ -28,9 +28,9 @@ final class TopologyMessages {
     private TopologyMessages() {}
 
     /**
-     * Selects the copies and shards that are listed. The counters include all.
+     * Selects which replicas and shards are listed. The counters always include all of them.
      *
-     * @param copies must be quick, as it is asked for each copy
+     * @param replicas must be fast, since it is called for every replica
      */
     record Selection(Predicate<Replica> copies, Predicate<VolumeEcShardInformationMessage> shards) {
         static Selection of(VolumeFilter filter) {

@@ -1,11 +1,11 @@
 package dev.kelpfs.master.topology;
 
 /**
- * The settings of the topology.
+ * Topology settings.
  *
- * @param sizeLimitBytes a volume of this size takes no more files
- * @param crowdedShare share of the size limit from which a volume is crowded, so that new ones are made
- * @param replicationIsMinimum a volume with more copies than asked for stays writable
+ * @param sizeLimitBytes size at which a volume stops accepting files
+ * @param crowdedShare fraction of the size limit above which a volume is crowded, triggering the creation of new ones
+ * @param replicationIsMinimum whether over-replicated volumes stay writable
  */
 public record TopologySettings(long sizeLimitBytes, double crowdedShare, boolean replicationIsMinimum) {
     long crowdedBytes() {

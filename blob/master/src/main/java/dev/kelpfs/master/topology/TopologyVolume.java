@@ -8,29 +8,32 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A volume and its copies on connected servers, at least one. Guarded by the topology's lock, but for {@link #load}. */
+/**
+ * A volume and its replicas on connected servers, of which there is at least one. Guarded by the topology lock, except
+ * for {@link #load}.
+ */
 final class TopologyVolume {
-    /** A volume that was full stays closed for this long, so that it does not open and close with every heartbeat. */
+    /** How long a full volume stays closed, so that it does not flap with every heartbeat. */
     private static final long REOPEN_DELAY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     final VolumeId id;
     final VolumeLoad load = new VolumeLoad();
-    /** In the order in which they were added. Immutable, because most volumes have one or two. */
+    /** Replicas in insertion order. An immutable list, because most volumes have only one or two. */
     List<Replica> replicas = List.of();
     /** The result of the last evaluation. */
     Writability writability = new Writability.Blocked("not evaluated yet");
-    /** What its layout has published of it; null while it is not writable. */
+    /** The entry published by the volume's layout; null while the volume is not writable. */
     @Nullable WritableVolume writableVolume;
-    /** The published form has other servers than the volume, or they are more or less certain to be up. */
+    /** True if the servers or their liveness have changed since the entry was published. */
     boolean isOutdated;
 
-    /** A repair may have to change its copies. Kept with the topology's list of such volumes. */
+    /** True if the replicas may need repair. Kept in sync with {@link RepairableVolumes}. */
     boolean isRepairable;
 
-    /** It is being vacuumed, and other volumes of its layout take the writes meanwhile. */
+    /** True while the volume is being vacuumed and other volumes in its layout take the writes. */
     boolean excludedFromAssignment;
 
-    /** It is closed only because it was full a moment ago. Time alone opens it again. */
+    /** True if the volume is closed only because it was recently full, and will reopen after a delay. */
     boolean isReopening;
 
     private boolean wasFull;
@@ -48,12 +51,12 @@ final class TopologyVolume {
         replicas = replicas.stream().filter(other -> other != replica).toList();
     }
 
-    /** The key of its layout, which is that of its first copy. */
+    /** Returns the volume's layout key, taken from its first replica. */
     LayoutKey key() {
         return replicas.getFirst().key;
     }
 
-    /** The lowest liveness of its servers. */
+    /** Returns the lowest liveness among the volume's servers. */
     NodeLiveness liveness() {
         NodeLiveness lowest = NodeLiveness.CONFIRMED;
         for (Replica replica : replicas) {
@@ -66,7 +69,7 @@ final class TopologyVolume {
         return replicas.size() == 1 ? replicas.getFirst().node.alone() : replicas.stream().map(replica -> replica.node.location).toList();
     }
 
-    /** Why its copies contradict each other; empty if they do not. */
+    /** Describes how the replicas conflict, or returns an empty string if they do not. */
     String conflict() {
         LayoutKey first = key();
         for (Replica replica : replicas) {
@@ -79,7 +82,7 @@ final class TopologyVolume {
         return "";
     }
 
-    /** Why it is not certain how many copies it should have; empty if it is. */
+    /** Returns why the desired replica count is uncertain, or an empty string if it is certain. */
     String placementDoubt() {
         for (Replica replica : replicas) {
             if (replica.formerPlacement == null) continue;
@@ -88,7 +91,7 @@ final class TopologyVolume {
         return "";
     }
 
-    /** Why its copies are too few, too many or in conflict; empty if they are as they should be. */
+    /** Describes missing, surplus or conflicting replicas, or returns an empty string if the volume is healthy. */
     String defect(TopologySettings settings) {
         String conflict = conflict();
         if (!conflict.isEmpty()) return conflict;
@@ -97,14 +100,16 @@ final class TopologyVolume {
         return enough ? "" : replicas.size() + " of " + expected + " replicas present";
     }
 
-    /** Whether copies are missing, too many, in the wrong places, or contradict each other. No repair has anything to do otherwise. */
+    /**
+     * Returns whether replicas are missing, surplus, misplaced or conflicting. Otherwise there is nothing to repair.
+     */
     boolean mayNeedRepair() {
         ReplicaPlacement wanted = key().replication();
         if (replicas.size() != wanted.copies()) return true;
         return replicas.size() > 1 && (!conflict().isEmpty() || !PlacementFit.fits(wanted, locations()));
     }
 
-    /** Evaluates whether it may be written now. */
+    /** Evaluates whether the volume is currently writable. */
     Writability evaluateWritability(TopologySettings settings, long nowNanos) {
         isReopening = false;
         String defect = defect(settings);

@@ -1,11 +1,11 @@
 package dev.kelpfs.master.topology;
 
 /**
- * Selects the volumes of a listing.
+ * Selects the volumes to list.
  *
- * @param collection only this one; empty for all
- * @param defaultCollectionOnly only the default collection; looked at when {@code collection} is empty
- * @param volumeId only this one; 0 for all
+ * @param collection the collection to match; empty for all
+ * @param defaultCollectionOnly match only the default collection; applies when {@code collection} is empty
+ * @param volumeId the volume to match; 0 for all
  */
 public record VolumeFilter(String collection, boolean defaultCollectionOnly, int volumeId) {
     public static final VolumeFilter ALL = new VolumeFilter("", false, 0);

@@ -7,24 +7,25 @@ import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Writable volumes whose servers are equally certain to be up. Any thread may read; changes need the topology's lock. A change takes as
- * long with many volumes as with few: those that are withdrawn stay in their places, and are skipped, until they are a quarter of all.
+ * Writable volumes whose servers have the same liveness. Any thread may read; changes require the topology lock.
+ * Changes take amortized constant time: withdrawn volumes stay in place and are skipped until they make up a quarter of
+ * the array.
  */
 final class VolumeGroup {
     private static final int SMALLEST = 4;
-    /** The share of withdrawn volumes from which on the others are moved together. */
+    /** The array is compacted once one in this many entries is withdrawn. */
     private static final int WITHDRAWN_SHARE = 4;
     private static final int CANDIDATES = 3;
-    /** Weights are in units of 1 MiB, so that the sum of three fits into an int. */
+    /** Weights are in MiB, so that the sum of three fits in an int. */
     private static final int WEIGHT_SHIFT = 20;
     private static final long MAX_WEIGHT = 1 << 28;
 
     private volatile Entries entries = new Entries(0);
 
-    /** The first {@link #size} places are filled, and never change. */
+    /** An append-only array whose first {@link #size} slots are filled and never change. */
     private static final class Entries {
         final WritableVolume[] volumes;
-        /** Written after the place, so that who reads it sees that, too. */
+        /** Written after the slot, so that a reader that sees the new size also sees the slot. */
         volatile int size;
         volatile int withdrawn;
 
@@ -44,7 +45,7 @@ final class VolumeGroup {
         now.size = size + 1;
     }
 
-    /** Counts a volume of this group that was withdrawn. */
+    /** Records that a volume in this group was withdrawn. */
     void countWithdrawn() {
         Entries now = entries;
         int withdrawn = now.withdrawn + 1;
@@ -52,7 +53,7 @@ final class VolumeGroup {
         if (withdrawn >= now.size / WITHDRAWN_SHARE) moveTogether(now);
     }
 
-    /** Makes new entries without the withdrawn volumes, with room for half as many more. */
+    /** Copies the live entries into a new array with 50% spare capacity. */
     private Entries moveTogether(Entries from) {
         int live = from.size - from.withdrawn;
         Entries to = new Entries(live + live / 2 + SMALLEST);
@@ -67,7 +68,8 @@ final class VolumeGroup {
 
     int size() {
         Entries now = entries;
-        // In this order a change meanwhile makes it too large, not too small: others would make a volume that is not needed.
+        // With this read order a concurrent change overcounts rather than undercounts; an undercount would trigger
+        // needless volume creation.
         int withdrawn = now.withdrawn;
         return now.size - withdrawn;
     }
@@ -105,11 +107,11 @@ final class VolumeGroup {
             WritableVolume next = draw(volumes, size, random, i);
             int weight = weight(next);
             total += weight;
-            // Chooses each volume seen so far with a probability equal to its share of the total weight.
+            // Weighted reservoir sampling: each volume seen so far wins in proportion to its weight.
             if (weight > 0 && random.applyAsInt(total) < weight) best = next;
         }
         if (total > 0) return Optional.of(best);
-        // The others may still have room.
+        // Other volumes may still have space.
         return pickFirst(volumes, size, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), random);
     }
 
@@ -117,7 +119,7 @@ final class VolumeGroup {
         return volumes[size <= CANDIDATES ? index % size : random.applyAsInt(size)];
     }
 
-    /** Looks at all volumes in turn, from a random one on, until three fit. */
+    /** Scans the volumes from a random position until three candidates match. */
     private static Optional<WritableVolume> pickFirst(
             WritableVolume[] volumes, int size, PlacementConstraints constraints, IntUnaryOperator random) {
         int start = random.applyAsInt(size);

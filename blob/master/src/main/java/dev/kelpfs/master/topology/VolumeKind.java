@@ -3,19 +3,27 @@ package dev.kelpfs.master.topology;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
 
 /**
- * What many volumes have in common.
+ * Attributes shared by many volumes.
  *
- * @param key of their layout
- * @param report what servers report of them, without the fields that differ: id, sizes, counts, times and whether it is read-only
+ * @param key the layout key
+ * @param report the servers' volume report without its per-volume fields: id, sizes, counts, timestamps and the
+ *     read-only flag
  */
 record VolumeKind(LayoutKey key, VolumeInformationMessage report) {
-    /** @throws IllegalArgumentException if the collection name of the report is invalid */
+    /**
+     * Extracts the kind from a report.
+     *
+     * @throws IllegalArgumentException if the reported collection name is invalid
+     */
     static VolumeKind of(VolumeInformationMessage volume) {
         return new VolumeKind(LayoutKey.of(volume), volume.toBuilder().clearId().clearSize().clearFileCount().clearDeleteCount()
                 .clearDeletedByteCount().clearCompactRevision().clearModifiedAtSecond().clearReadOnly().build());
     }
 
-    /** True if this is the kind of a volume. Makes no objects, because a new leader asks for each volume of the cluster. */
+    /**
+     * Returns whether a volume is of this kind. Does not allocate, because a new leader calls it for every volume in
+     * the cluster.
+     */
     boolean isOf(VolumeInformationMessage volume) {
         return volume.getReplicaPlacement() == report.getReplicaPlacement()
                 && volume.getTtl() == report.getTtl()

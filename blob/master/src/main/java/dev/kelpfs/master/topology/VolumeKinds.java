@@ -5,16 +5,23 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of all volumes, so that volumes of the same kind share one object. Guarded like {@link Topology}. */
+/**
+ * Interns {@link VolumeKind} instances, so that volumes of the same kind share one object. Guarded by the same lock as
+ * {@link Topology}.
+ */
 final class VolumeKinds {
-    /** With more different ones, some exist several times. */
+    /** Beyond this many distinct kinds, some are duplicated. */
     private static final int MAX_KNOWN = 10_000;
 
     private final Map<VolumeInformationMessage, VolumeKind> known = new HashMap<>();
-    /** That of the volume before, which is mostly the same. */
+    /** The previous volume's kind, which usually matches the next. */
     private @Nullable VolumeKind last;
 
-    /** @throws IllegalArgumentException if the collection name of the report is invalid */
+    /**
+     * Returns the interned kind for a report.
+     *
+     * @throws IllegalArgumentException if the reported collection name is invalid
+     */
     VolumeKind of(VolumeInformationMessage volume) {
         VolumeKind before = last;
         if (before != null && before.isOf(volume)) return before;

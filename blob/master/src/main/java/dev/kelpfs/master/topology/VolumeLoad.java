@@ -4,20 +4,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 
 /**
- * Estimates how full a volume is: its last reported size plus the bytes assigned to writers since (pending bytes). Every report
- * halves what is left of the pending bytes after subtracting what was written. Safe for all threads.
+ * Estimates how full a volume is: its last reported size plus the bytes assigned to writers since then (pending bytes).
+ * Each report subtracts the bytes written from the pending bytes and halves the remainder. Thread-safe.
  *
- * <p>Files of unknown size count as 1 MiB each, but together at most as a quarter of the size limit, because file ids that are
- * fetched and never used must not close volumes. Source: docs/protocol/master.md, Writable volumes.
+ * <p>Files of unknown size count as 1 MiB each, capped in total at a quarter of the size limit, so that file ids that
+ * are assigned but never used cannot close a volume. Source: docs/protocol/master.md, Writable volumes.
  */
 final class VolumeLoad {
     static final long UNHINTED_BYTES = 1 << 20;
 
     private static final int UNHINTED_SHARE = 4;
-    /** The replicas of a volume report within moments of each other. Only the first report reduces the pending bytes. */
+    /**
+     * A volume's replicas report at nearly the same time. Only the first report in this window reduces the pending
+     * bytes.
+     */
     private static final long SAME_REPORT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    // Fields with updaters instead of objects, because there may be millions of volumes.
+    // Field updaters instead of atomics, because there may be millions of volumes.
     private static final AtomicLongFieldUpdater<VolumeLoad> PENDING = AtomicLongFieldUpdater.newUpdater(VolumeLoad.class, "pendingBytes");
     private static final AtomicLongFieldUpdater<VolumeLoad> ASSIGNED = AtomicLongFieldUpdater.newUpdater(VolumeLoad.class, "assignedFiles");
 
@@ -25,7 +28,7 @@ final class VolumeLoad {
     private volatile long assignedFiles;
     private volatile long reportedBytes;
 
-    // Guarded by the topology's lock.
+    // Guarded by the topology lock.
     private boolean reported;
     private long lastReportNanos;
     private int compactRevision;
@@ -33,8 +36,8 @@ final class VolumeLoad {
     /**
      * Adds the expected size of newly assigned files.
      *
-     * @param hintBytes expected size of one file, 0 if unknown
-     * @return whether there were no pending bytes before, and are some now
+     * @param hintBytes expected size of one file, or 0 if unknown
+     * @return whether the pending bytes went from zero to non-zero
      */
     boolean addPending(long files, long hintBytes, long limitBytes) {
         ASSIGNED.addAndGet(this, files);
@@ -43,12 +46,12 @@ final class VolumeLoad {
         return PENDING.getAndAdd(this, Math.min(saturatedProduct(files, UNHINTED_BYTES), limitBytes / UNHINTED_SHARE)) == 0;
     }
 
-    /** Files that were assigned since this master leads. */
+    /** Returns the number of files assigned since this master became leader. */
     long assignedFiles() {
         return assignedFiles;
     }
 
-    /** The reported size plus the pending bytes. */
+    /** Returns the reported size plus the pending bytes. */
     long estimateBytes() {
         return Math.max(0, reportedBytes + pendingBytes);
     }
@@ -57,12 +60,12 @@ final class VolumeLoad {
         return reportedBytes;
     }
 
-    /** Bytes that were assigned to writers and are not known to be written. */
+    /** Returns the bytes assigned to writers that are not yet known to be written. */
     long pendingBytes() {
         return pendingBytes;
     }
 
-    /** True if a report would reduce the pending bytes. */
+    /** Returns whether a report would reduce the pending bytes. */
     boolean hasPending() {
         return pendingBytes > 0;
     }
@@ -87,7 +90,7 @@ final class VolumeLoad {
     private static long saturatedProduct(long files, long bytes) {
         long high = Math.multiplyHigh(files, bytes);
         long low = files * bytes;
-        // Limited to a quarter of the range, so that sums do not overflow before the volume counts as full.
+        // Cap at a quarter of the range, so that sums cannot overflow before the volume counts as full.
         return high != 0 || low < 0 || low > Long.MAX_VALUE / 4 ? Long.MAX_VALUE / 4 : low;
     }
 }

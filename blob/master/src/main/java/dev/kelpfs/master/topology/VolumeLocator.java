@@ -7,8 +7,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Finds the servers of a volume. The result is {@link Found.NotFound} only if the volume certainly does not exist: not if its
- * servers are down, and not if another master may lead by now. Safe for all threads; never waits.
+ * Locates a volume's servers. Returns {@link Found.NotFound} only if the volume definitely does not exist, and never
+ * when its servers are down or another master may have become leader. Thread-safe; never blocks.
  */
 public final class VolumeLocator {
     private static final String UNKNOWN_HERE =
@@ -20,11 +20,11 @@ public final class VolumeLocator {
     private final BooleanSupplier serversExpected;
 
     /**
-     * Servers that have a volume which cannot be read there now.
+     * The servers that hold a currently unreadable volume.
      *
-     * @param absent ids of servers that had it when they were last connected
-     * @param refusing ids of connected servers that have files of it and do not serve it
-     * @param incomplete ids of servers that had it, did not delete it, and run without it
+     * @param absent ids of servers that had the volume when last connected
+     * @param notServing ids of connected servers that have its files but do not serve it
+     * @param incomplete ids of servers that are running without the volume although they never deleted it
      */
     public record Holders(List<String> absent, List<String> refusing, List<String> incomplete) {
         public static final Holders NONE = new Holders(List.of(), List.of(), List.of());
@@ -36,9 +36,9 @@ public final class VolumeLocator {
         record Available(LocatedVolume where) implements Found {}
 
         /**
-         * The volume exists or may exist, but no server that has it serves it now.
+         * The volume exists or may exist, but no server is currently serving it.
          *
-         * @param reason for people; does not say "not found", which clients take for a deletion
+         * @param reason human-readable; must not contain "not found", which clients treat as a deletion
          */
         record Unavailable(String reason) implements Found {}
 
@@ -46,24 +46,30 @@ public final class VolumeLocator {
         record NotFound() implements Found {}
 
         /**
-         * This master does not know the volume, but another one may.
+         * The volume is unknown to this master but may be known to another.
          *
-         * @param reason for people, with what to do
+         * @param reason human-readable, including a remedy
          */
         record Unknown(String reason) implements Found {}
     }
 
     /**
-     * @param locate returns the locations where a volume can be read now; must not wait
-     * @param holders returns the servers of a volume that cannot be read anywhere; must not wait
-     * @param isAuthoritative true if no other master can know a volume that this one does not know; must not wait
+     * Creates a locator. None of the callbacks may block.
+     *
+     * @param locate returns the locations where a volume is currently readable
+     * @param holders returns the holders of a volume that is not readable anywhere
+     * @param isAuthoritative whether this master knows every volume that any other master could know
      */
     public VolumeLocator(
             Function<VolumeId, Optional<LocatedVolume>> locate, Function<VolumeId, Holders> holders, BooleanSupplier isAuthoritative) {
         this(locate, holders, isAuthoritative, () -> false);
     }
 
-    /** @param serversExpected true while servers are expected that may have volumes unknown to all masters; must not wait */
+    /**
+     * Creates a locator that allows for servers that have yet to connect.
+     *
+     * @param serversExpected true while expected servers may hold volumes unknown to every master; must not block
+     */
     public VolumeLocator(
             Function<VolumeId, Optional<LocatedVolume>> locate, Function<VolumeId, Holders> holders, BooleanSupplier isAuthoritative,
             BooleanSupplier serversExpected) {
@@ -73,11 +79,15 @@ public final class VolumeLocator {
         this.serversExpected = serversExpected;
     }
 
-    /** Looks up a volume. @param collection the collection that it must belong to; empty for any */
+    /**
+     * Looks up a volume.
+     *
+     * @param collection the collection it must belong to; empty for any
+     */
     public Found find(VolumeId volume, String collection) {
         Found found = lookUp(volume, collection);
-        // A server with the volume may connect between the checks of a lookup, and then seems to run without it. The second lookup
-        // finds it.
+        // A holder may connect between the checks of a lookup and then appear to be running without the volume. A
+        // second lookup resolves the race.
         return found instanceof Found.Available ? found : lookUp(volume, collection);
     }
 

@@ -5,13 +5,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A snapshot of a volume for maintenance.
+ * A snapshot of a volume, for maintenance tasks.
  *
- * @param locations one for each copy on a connected server, in the order in which they were added
- * @param deletedBytes the largest number of deleted bytes of any copy
- * @param deletedFiles the largest number of deleted files of any copy
- * @param readOnly true if any copy is read-only
- * @param defect why its copies are too few, too many or in conflict; empty if they are as they should be
+ * @param locations one per replica on a connected server, in insertion order
+ * @param deletedBytes the maximum deleted bytes across replicas
+ * @param deletedFiles the maximum deleted file count across replicas
+ * @param readOnly true if any replica is read-only
+ * @param defect describes missing, surplus or conflicting replicas; empty if the volume is healthy
  */
 public record VolumeView(
         VolumeId id, LayoutKey key, List<NodeLocation> locations, long deletedBytes, long deletedFiles, boolean readOnly, String defect) {

@@ -4,7 +4,7 @@ import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.master.placement.PlacementConstraints;
 import java.util.List;
 
-/** A writable volume, as assignments use it. Safe for all threads. */
+/** A writable volume as seen by the assignment path. Thread-safe. */
 public final class WritableVolume {
     private static final long IN_USE_BYTES = 256L << 20;
     private static final long IN_USE_FILES = 1000;
@@ -13,14 +13,14 @@ public final class WritableVolume {
     private final List<NodeLocation> locations;
     private final VolumeLoad load;
     private final Shared shared;
-    /** The place of the value among all. Not the value, because there may be millions of volumes. */
+    /** Stored as an ordinal to save memory, because there may be millions of volumes. */
     private final byte liveness;
     private volatile boolean withdrawn;
 
     /**
-     * What all volumes of a topology have in common. One object, because there may be millions of volumes.
+     * State shared by all volumes in a topology, kept in one object because there may be millions of volumes.
      *
-     * @param pending gets the volumes that have pending bytes
+     * @param pending collects the volumes that have pending bytes
      */
     record Shared(long limitBytes, long crowdedBytes, PendingVolumes pending) {}
 
@@ -36,47 +36,51 @@ public final class WritableVolume {
         return volume;
     }
 
-    /** The servers that have a copy, at least one. */
+    /** Returns the servers that hold a replica; never empty. */
     public List<NodeLocation> locations() {
         return locations;
     }
 
-    /** Counts newly assigned files as pending bytes. @param hintBytes expected size of one file, 0 if unknown */
+    /**
+     * Counts newly assigned files as pending bytes.
+     *
+     * @param hintBytes expected size of one file, or 0 if unknown
+     */
     public void addPending(long files, long hintBytes) {
         if (load.addPending(files, hintBytes, shared.limitBytes)) shared.pending.add(volume);
     }
 
-    /** The ordinal number of the lowest {@link NodeLiveness} of its servers. */
+    /** Returns the ordinal of the lowest {@link NodeLiveness} among the volume's servers. */
     int liveness() {
         return liveness;
     }
 
-    /** Has readers skip it. */
+    /** Marks this entry so that readers skip it. */
     void withdraw() {
         withdrawn = true;
     }
 
-    /** True if it must not be written any more. */
+    /** Returns whether the volume must no longer be written to. */
     boolean isWithdrawn() {
         return withdrawn;
     }
 
-    /** The estimated room that is left, in bytes; 0 or less if it counts as full, or must not be written any more. */
+    /** Returns the estimated free space in bytes; 0 or less if the volume is full or withdrawn. */
     public long remainingBytes() {
         return withdrawn ? 0 : shared.limitBytes - load.estimateBytes();
     }
 
-    /** True if it is so full that new volumes should be made, or must not be written any more. */
+    /** Returns whether the volume is withdrawn, or full enough that new volumes should be created. */
     public boolean isCrowded() {
         return withdrawn || load.estimateBytes() > shared.crowdedBytes;
     }
 
-    /** True if so much was assigned to it that its layout is more than a few files. */
+    /** Returns whether enough has been assigned to this volume to show that its layout holds more than a few files. */
     public boolean isInUse() {
         return load.estimateBytes() > IN_USE_BYTES || load.assignedFiles() > IN_USE_FILES;
     }
 
-    /** True if one of the copies is where the constraints want the main copy. */
+    /** Returns whether any replica satisfies the constraints on the main replica. */
     boolean admits(PlacementConstraints constraints) {
         for (NodeLocation location : locations) {
             if ((constraints.dataCenter().isEmpty() || constraints.dataCenter().equals(location.dataCenter()))

@@ -9,21 +9,21 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The writable volumes of a layout. Picking takes no lock. Volumes that became full, or were withdrawn, a moment ago are skipped. Changes
- * need the topology's lock. Source: docs/protocol/master.md, Writable volumes.
+ * A layout's writable volumes. Picking is lock-free and skips volumes that have just filled up or been withdrawn.
+ * Changes require the topology lock. Source: docs/protocol/master.md, Writable volumes.
  */
 public final class WritableVolumes {
-    /** Of a layout that has no volumes. */
+    /** Empty instance for layouts without volumes. */
     static final WritableVolumes NONE = new WritableVolumes();
 
-    /** In a larger layout no single volume matters, and a search takes too long to be repeated. */
+    /** In larger layouts no single volume matters, and a search is too slow to retry. */
     private static final int REPEATED_AT_MOST = 1_000;
 
-    /** By liveness, the most certain first: a volume is picked from the first group that has one that fits. */
+    /** Grouped by liveness, most certain first. A volume is picked from the first group that has a match. */
     private final List<VolumeGroup> groups = Stream.of(NodeLiveness.values()).map(_ -> new VolumeGroup()).toList();
     /**
-     * Counts withdrawals. A search that found nothing is repeated if this has changed: the volume may have moved to a group that was
-     * already searched.
+     * Withdrawal counter. A failed search is retried if it has changed, because a volume may have moved to a group that
+     * was already searched.
      */
     private volatile int withdrawals;
 
@@ -33,7 +33,7 @@ public final class WritableVolumes {
         groups.get(volume.liveness()).add(volume);
     }
 
-    /** Has no more files assigned to a volume that was added. */
+    /** Stops assigning files to a previously added volume. */
     void withdraw(WritableVolume volume) {
         int before = withdrawals;
         withdrawals = before + 1;
@@ -43,7 +43,7 @@ public final class WritableVolumes {
 
     public int size() {
         int size = 0;
-        // Volumes move to groups before the last one that was counted, so one that moves meanwhile is not left out.
+        // Volumes move to earlier groups, so counting in reverse does not miss one that moves concurrently.
         for (VolumeGroup group : groups.reversed()) size += group.size();
         return size;
     }
@@ -58,7 +58,7 @@ public final class WritableVolumes {
         groups.forEach(group -> group.forEach(action));
     }
 
-    /** True if a volume that fits the constraints is not crowded. */
+    /** Returns whether any uncrowded volume satisfies the constraints. */
     public boolean hasRoom(PlacementConstraints constraints) {
         int before;
         do {
@@ -71,7 +71,7 @@ public final class WritableVolumes {
     }
 
     /**
-     * Picks a volume: of three random ones, one by its remaining room.
+     * Picks one of three random volumes, weighted by free space.
      *
      * @param random returns a number from 0 (inclusive) to its argument (exclusive)
      */

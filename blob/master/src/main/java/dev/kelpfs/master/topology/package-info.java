@@ -1,8 +1,8 @@
 /**
- * The servers and volumes that the leader knows from heartbeats: where each volume is, and which volumes are writable.
- * {@link dev.kelpfs.master.topology.Topology} has the rules, without lock, clock or I/O.
- * {@link dev.kelpfs.master.topology.LiveTopology} makes them safe for all threads: updates take one lock, and frequent reads use
- * published tables.
+ * The leader's view of servers and volumes, built from heartbeats: where each volume is and which are writable.
+ * {@link dev.kelpfs.master.topology.Topology} holds the logic, without locks, clocks or I/O.
+ * {@link dev.kelpfs.master.topology.LiveTopology} makes it thread-safe: updates take a single lock, and hot read paths
+ * use published tables.
  *
  * <p>Source: docs/protocol/master.md, Heartbeats, Topology.
  */

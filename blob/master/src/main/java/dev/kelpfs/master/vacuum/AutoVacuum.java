@@ -7,10 +7,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** Vacuums all volumes periodically, while this master is the leader and automatic vacuum is enabled. Safe for all threads. */
+/** Periodically vacuums all volumes while this master is the leader and automatic vacuum is enabled. Thread-safe. */
 public final class AutoVacuum implements AutoCloseable {
     private static final int PAUSE_SECONDS = 14 * 60;
-    /** A random part of the pause, so that masters that were started together do not begin at the same time. */
+    /** Jitter added to the interval, so that masters started together do not sweep at the same time. */
     private static final int RANDOM_SECONDS = 120;
 
     private final Vacuumer vacuumer;
@@ -19,7 +19,11 @@ public final class AutoVacuum implements AutoCloseable {
     private final double garbageThreshold;
     private final PeriodicTask task;
 
-    /** @param pause returns the time before the first sweep and between sweeps */
+    /**
+     * Creates the task.
+     *
+     * @param interval supplies the delay before the first sweep and between sweeps
+     */
     public AutoVacuum(
             Vacuumer vacuumer, VacuumSwitch vacuumSwitch, BooleanSupplier isLeader, double garbageThreshold, Ticker ticker,
             Supplier<Duration> pause) {
@@ -31,7 +35,11 @@ public final class AutoVacuum implements AutoCloseable {
                 "automatic vacuum", Thread.ofVirtual().name("kelp-master-vacuum").factory(), ticker, pause, this::sweep);
     }
 
-    /** About a quarter of an hour. @param random safe for all threads */
+    /**
+     * Returns a jittered interval of about 15 minutes.
+     *
+     * @param random must be thread-safe
+     */
     public static Supplier<Duration> defaultInterval(RandomGenerator random) {
         return () -> Duration.ofSeconds(PAUSE_SECONDS + random.nextInt(RANDOM_SECONDS));
     }

@@ -14,14 +14,13 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Limits how many volumes each server vacuums at the same time, and prevents two vacuums of the same volume. A volume needs a
- * free slot on each server that has a copy, and takes all of them together. Safe for all threads.
+ * Limits the number of concurrent vacuums per server and prevents concurrent vacuums of the same volume. A volume needs
+ * a free slot on every server that holds a replica, and acquires them atomically. Thread-safe.
  */
 final class VacuumConcurrency {
     private final int perServer;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition freed = lock.newCondition();
-    // Guarded by lock.
     @GuardedBy("lock")
     private final Map<String, Integer> busy = new HashMap<>();
     @GuardedBy("lock")
@@ -32,10 +31,10 @@ final class VacuumConcurrency {
     }
 
     /**
-     * Removes the first volume from {@code pending} whose servers all have a free slot, and takes these slots. Waits until there
-     * is one. Several threads may share the list, which only this class changes.
+     * Removes the first volume in {@code pending} whose servers all have a free slot and acquires those slots, blocking
+     * until there is one. Threads may share the list, which only this class may modify.
      *
-     * @return empty once the list is empty
+     * @return the volume, or empty once the list is empty
      */
     Optional<VolumeView> take(List<VolumeView> pending) throws InterruptedException {
         lock.lock();
@@ -58,7 +57,11 @@ final class VacuumConcurrency {
         }
     }
 
-    /** Clears a list that other threads may be waiting on. @return the number of volumes that were in it */
+    /**
+     * Clears a list that other threads may be waiting on.
+     *
+     * @return the number of volumes removed
+     */
     int clear(List<VolumeView> pending) {
         lock.lock();
         try {

@@ -2,12 +2,20 @@ package dev.kelpfs.master.vacuum;
 
 /** The result of vacuuming one volume. */
 sealed interface VacuumOutcome {
-    /** Copies were rewritten. @param copies how many */
+    /**
+     * Replicas were compacted.
+     *
+     * @param replicas the number of replicas compacted
+     */
     record Rewritten(int copies) implements VacuumOutcome {}
 
-    /** Every copy has less garbage than the threshold. */
+    /** Every replica is below the garbage threshold. */
     record Clean() implements VacuumOutcome {}
 
-    /** Copies were left as they are. @param reason which server failed, and how */
+    /**
+     * Replicas were left uncompacted.
+     *
+     * @param reason which server failed, and how
+     */
     record Failed(String reason) implements VacuumOutcome {}
 }

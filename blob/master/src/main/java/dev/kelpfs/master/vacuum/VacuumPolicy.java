@@ -2,17 +2,21 @@ package dev.kelpfs.master.vacuum;
 
 import dev.kelpfs.master.topology.VolumeView;
 
-/** Decides which volumes may have garbage. Pure. Source: docs/protocol/master.md, Vacuum of the cluster. */
+/** Decides which volumes may contain garbage. Stateless. Source: docs/protocol/master.md, Cluster vacuum. */
 final class VacuumPolicy {
     /** The decision for one volume. */
     sealed interface Decision {
-        /** Ask its servers how much garbage it has. */
+        /** Query the volume's servers for its garbage ratio. */
         record Ask() implements Decision {}
 
-        /** It has no garbage. */
+        /** The volume has no garbage. */
         record Clean() implements Decision {}
 
-        /** It must not be vacuumed now. @param reason for people */
+        /**
+         * The volume must not be vacuumed now.
+         *
+         * @param reason a human-readable explanation
+         */
         record NotNow(String reason) implements Decision {}
     }
 
@@ -22,7 +26,7 @@ final class VacuumPolicy {
         if (!volume.defect().isEmpty()) return new Decision.NotNow(volume.defect());
         if (volume.readOnly() && !request.isForOneVolume()) return new Decision.NotNow("read-only");
         boolean mayHaveGarbage = volume.deletedBytes() > 0 || volume.deletedFiles() > 0;
-        // Heartbeats are a few seconds old, which matters only for an explicit request.
+        // Heartbeat data is a few seconds old, which matters only for an explicit request.
         boolean worthAsking = mayHaveGarbage || request.isForOneVolume() || request.garbageThreshold() <= 0;
         return worthAsking ? new Decision.Ask() : new Decision.Clean();
     }

@@ -5,9 +5,9 @@ import dev.kelpfs.master.topology.VolumeFilter;
 /**
  * Selects the volumes to vacuum.
  *
- * @param garbageThreshold copies with at least this share of deleted bytes are rewritten; 0 or less rewrites all
- * @param volumeId only this volume, even if it is read-only; 0 for all
- * @param collection only this collection; empty for all
+ * @param garbageThreshold replicas with at least this fraction of deleted bytes are compacted; 0 or less compacts all
+ * @param volumeId vacuum only this volume, even if it is read-only; 0 for all
+ * @param collection vacuum only this collection; empty for all
  */
 public record VacuumRequest(double garbageThreshold, int volumeId, String collection) {
     public VacuumRequest {

@@ -3,8 +3,8 @@ package dev.kelpfs.master.vacuum;
 import java.util.function.BooleanSupplier;
 
 /**
- * Enables and disables automatic vacuum on this master. Operators and the admin server have a switch each; that of the admin
- * server counts only while it is running. Kept in memory; safe for all threads.
+ * Enables and disables automatic vacuum on this master. Operators and the admin server have separate switches; the
+ * admin server's applies only while it is running. The state is not persisted. Thread-safe.
  */
 public final class VacuumSwitch {
     private final BooleanSupplier adminServerLives;
@@ -15,7 +15,11 @@ public final class VacuumSwitch {
         this.adminServerLives = adminServerLives;
     }
 
-    /** @param byPlugin true for the switch of the admin server, false for that of operators */
+    /**
+     * Sets one of the switches.
+     *
+     * @param byPlugin true for the admin server's switch, false for the operator switch
+     */
     public void set(boolean on, boolean byPlugin) {
         if (byPlugin) offByPlugin = !on;
         else offByOperator = !on;

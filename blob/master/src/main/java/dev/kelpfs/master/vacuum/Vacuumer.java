@@ -17,23 +17,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Vacuums the volumes of a request in parallel, with a limit for each server. Concurrent requests share the limits, and no
- * volume is vacuumed twice at the same time. Safe for all threads.
+ * Vacuums the requested volumes in parallel, with a per-server concurrency limit. Concurrent requests share the limits,
+ * and a volume is never vacuumed by two requests at the same time. Thread-safe.
  */
 public final class Vacuumer {
     private static final Logger LOG = LoggerFactory.getLogger(Vacuumer.class);
-    /** The most volumes that are vacuumed at the same time. */
+    /** Maximum number of volumes vacuumed concurrently. */
     private static final int MAX_AT_ONCE = 100;
-    /** At most so many failures are listed in a message. */
+    /** Maximum number of failures listed in a message. */
     private static final int MAX_NAMED = 5;
 
     /**
      * The result of a request.
      *
-     * @param rewritten number of volumes that were rewritten
-     * @param clean number of volumes without enough garbage
-     * @param notNow volumes that must not be vacuumed now, one line each with the reason
-     * @param failures one line for each volume that could not be vacuumed
+     * @param rewritten number of volumes compacted
+     * @param clean number of volumes below the garbage threshold
+     * @param skipped one line with the reason for each volume that must not be vacuumed now
+     * @param failures one line for each volume that failed
      */
     public record Summary(int rewritten, int clean, List<String> notNow, List<String> failures) {
         public Summary {
@@ -41,7 +41,7 @@ public final class Vacuumer {
             failures = List.copyOf(failures);
         }
 
-        /** A summary for people, with a few of the failures. */
+        /** Returns a human-readable summary that includes the first few failures. */
         public String describe() {
             String some = String.join("; ", failures.subList(0, Math.min(MAX_NAMED, failures.size())));
             int rest = failures.size() - Math.min(MAX_NAMED, failures.size());
@@ -57,10 +57,12 @@ public final class Vacuumer {
     private final AtomicBoolean isSweeping = new AtomicBoolean();
 
     /**
-     * @param threads may hold many blocked tasks
-     * @param isLeader checked before each volume; no more are begun once it is false
-     * @param perServer number of volumes that one server vacuums at the same time, at least 1
-     * @param preallocateBytes disk space to reserve for every new copy; 0 for none
+     * Creates the vacuumer.
+     *
+     * @param threads must tolerate many blocked tasks
+     * @param isLeader checked before each volume; once it is false, no more are started
+     * @param perServer maximum number of concurrent vacuums per server, at least 1
+     * @param preallocateBytes disk space to preallocate for each compacted copy; 0 for none
      */
     public Vacuumer(
             LiveTopology topology, VolumeServerCalls servers, ExecutorService threads, BooleanSupplier isLeader, int perServer,
@@ -72,7 +74,7 @@ public final class Vacuumer {
         this.isLeader = isLeader;
     }
 
-    /** Vacuums all volumes and waits for the end. Returns nothing if another sweep is running. */
+    /** Vacuums all volumes and waits for completion. Returns empty if another sweep is running. */
     public Optional<Summary> sweep(double garbageThreshold) throws InterruptedException {
         if (!isSweeping.compareAndSet(false, true)) return Optional.empty();
         try {
@@ -82,7 +84,7 @@ public final class Vacuumer {
         }
     }
 
-    /** Vacuums the volumes of a request and waits for the end. */
+    /** Vacuums the requested volumes and waits for completion. */
     public Summary vacuum(VacuumRequest request) throws InterruptedException {
         List<VolumeView> volumes = topology.volumes(request.filter());
         List<VolumeView> pending = new ArrayList<>();
@@ -102,7 +104,7 @@ public final class Vacuumer {
         return summary;
     }
 
-    /** A running request: several workers share its list of volumes. */
+    /** A running request, whose workers share its list of volumes. */
     private final class Work {
         private final double garbageThreshold;
         private final List<VolumeView> pending;

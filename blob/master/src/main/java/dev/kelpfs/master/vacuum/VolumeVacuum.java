@@ -23,19 +23,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Vacuums one volume. It asks every server how much garbage its copy has, lets those above the threshold write a new copy beside
- * the old one, and commits the new copies one after another when all are complete. If anything fails before the commit, all
- * copies stay as they were. Safe for all threads.
+ * Vacuums one volume. Queries each server for its replica's garbage ratio, has those above the threshold write a
+ * compacted copy next to the original, and commits the copies one by one once all are complete. A failure before the
+ * commit leaves all replicas unchanged. Thread-safe.
  */
 final class VolumeVacuum {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeVacuum.class);
     private static final Duration CLEANUP_DEADLINE = Duration.ofMinutes(1);
     private static final int MIB_PER_MINUTE = 1000;
-    /** Deadline of a compaction, as a multiple of that of a check: a check only counts, a compaction reads and writes. */
+    /**
+     * Compaction deadline as a multiple of the check deadline: a check only counts, whereas a compaction reads and
+     * writes.
+     */
     private static final int COMPACT_DEADLINE_FACTOR = 3;
     /**
-     * Limit of the wait for writers that have a file id and have not used it. Later writes are carried over too, but cost an
-     * extra round.
+     * Maximum wait for writers that hold an unused file id. Later writes are carried over too, but cost an extra round.
      */
     private static final Duration MAX_WAIT_FOR_WRITERS = Duration.ofSeconds(30);
     private static final long NEGLIGIBLE_PENDING_BYTES = 2 << 20;
@@ -47,7 +49,11 @@ final class VolumeVacuum {
     private final long preallocateBytes;
     private final Duration checkDeadline;
 
-    /** @param preallocateBytes disk space to reserve for every new copy; 0 for none */
+    /**
+     * Creates the vacuum.
+     *
+     * @param preallocateBytes disk space to preallocate for each compacted copy; 0 for none
+     */
     VolumeVacuum(LiveTopology topology, VolumeServerCalls servers, ExecutorService threads, long sizeLimitBytes, long preallocateBytes) {
         this.topology = topology;
         this.servers = servers;
@@ -144,7 +150,7 @@ final class VolumeVacuum {
         T on(NodeLocation location) throws IOException;
     }
 
-    /** Calls all servers in parallel. After all have answered, the first failure is thrown. */
+    /** Calls all servers in parallel, waits for all of them and then throws the first failure, if any. */
     private <T> List<T> callAll(List<NodeLocation> locations, OnServer<T> call) throws IOException, InterruptedException {
         List<Future<T>> running = new ArrayList<>();
         for (NodeLocation location : locations) {

@@ -1,7 +1,7 @@
 /**
- * Removes the garbage of deleted files from volumes: decides which volumes are vacuumed, in which order, how many at once, and
- * when. The volume servers do the copying. Start at {@link dev.kelpfs.master.vacuum.Vacuumer}. Source: docs/protocol/master.md,
- * Vacuum of the cluster.
+ * Reclaims the space of deleted files: decides which volumes to vacuum, when, in what order and with what concurrency.
+ * The volume servers do the compaction. Start at {@link dev.kelpfs.master.vacuum.Vacuumer}. Source:
+ * docs/protocol/master.md, Cluster vacuum.
  */
 @NullMarked
 package dev.kelpfs.master.vacuum;

@@ -13,14 +13,14 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Calls volume servers over gRPC. Calls block until their deadline at most; on virtual threads they can be interrupted. Safe for
- * all threads.
+ * gRPC client for volume servers. Calls block until their deadline at most, and are interruptible on virtual threads.
+ * Thread-safe.
  */
 public final class VolumeServerCalls {
-    /** One gRPC call. */
+    /** A single gRPC call. */
     @FunctionalInterface
     public interface Call<T> {
-        /** Makes the call. May throw the exceptions of gRPC. */
+        /** Performs the call. May throw gRPC exceptions. */
         T on(VolumeServerBlockingStub server);
     }
 
@@ -33,8 +33,8 @@ public final class VolumeServerCalls {
     /**
      * Calls a server.
      *
-     * @param what the failed operation, for the message: {@code did not make volume 3}
-     * @throws IOException if the server could not be reached in time or refused; the message says which and why
+     * @param what describes the failure for the error message, such as {@code failed to create volume 3}
+     * @throws IOException if the server was unreachable, timed out or rejected the call; the message gives the reason
      */
     public <T> T call(NodeLocation server, Duration deadline, String what, Call<T> call) throws IOException {
         ServerAddress address = address(server);
@@ -42,13 +42,17 @@ public final class VolumeServerCalls {
             return call.on(VolumeServerGrpc.newBlockingStub(channels.to(address))
                     .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS));
         } catch (StatusRuntimeException failed) {
-            // The next attempt opens a new connection instead of waiting for the back-off of this one.
+            // Make the next attempt open a new connection instead of waiting out this channel's backoff.
             if (failed.getStatus().getCode() == Status.Code.UNAVAILABLE) channels.forget(address);
             throw new IOException(server.nodeId() + " " + what + ": " + reason(failed.getStatus(), deadline), failed);
         }
     }
 
-    /** Pings a server. @throws StatusRuntimeException if it did not answer, or refused; the status says which */
+    /**
+     * Pings a server.
+     *
+     * @throws StatusRuntimeException if it did not respond or refused; see the status
+     */
     public void ping(ServerAddress address, Duration deadline) {
         try {
             VolumeServerGrpc.newBlockingStub(channels.to(address)).withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
@@ -69,7 +73,7 @@ public final class VolumeServerCalls {
         };
     }
 
-    /** The gRPC address of a server. */
+    /** Returns a server's gRPC address. */
     public static ServerAddress address(NodeLocation server) {
         return ServerAddress.parse(server.url(), server.grpcPort());
     }

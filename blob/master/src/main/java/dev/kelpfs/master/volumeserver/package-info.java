@@ -1,5 +1,5 @@
 /**
- * Administrative calls to volume servers over gRPC, with deadlines and readable errors. Start at
+ * Administrative gRPC calls to volume servers, with deadlines and readable errors. Start at
  * {@link dev.kelpfs.master.volumeserver.VolumeServerCalls}.
  */
 @NullMarked

@@ -16,36 +16,43 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * The filers, brokers and S3 gateways that are connected. Several streams from one address count as one member. Safe for all
- * threads.
+ * The connected filers, brokers and S3 gateways. Multiple streams from one address count as one member. Thread-safe.
  */
 public final class ClusterMembers {
     private static final Set<String> COUNTED = Set.of("filer", "broker", "s3");
-    /** Asked for instead of a group. */
+    /** Wildcard that matches every group. */
     private static final String EVERY_GROUP = "*";
     static final String FILER = "filer";
     private static final String MASTER = "master";
 
     private record Key(String type, String group, String address) {}
 
-    /** @param store of a filer that tells it; else 0. If it changes while an old stream is still open, the latest one counts */
+    /**
+     * A connected member.
+     *
+     * @param store the filer's store signature, or 0 if not reported; if it changes while an old stream is still open,
+     *     the latest wins
+     */
     private record Member(KeepConnectedRequest first, int store, long createdNanos, int streams) {}
 
     /**
-     * A filer that is connected.
+     * A connected filer.
      *
-     * @param store signature of the store with its names; 0 if it does not tell it, as SeaweedFS's
-     * @param address as it named itself
+     * @param store the signature of its metadata store, or 0 if not reported, as with SeaweedFS filers
+     * @param address its self-reported address
      */
     public record Filer(int store, String group, String address) {}
 
     private final InstantSource clock;
     private final RandomGenerator random;
-    /** Guarded by this. */
     @GuardedBy("this")
     private final Map<Key, Member> members = new LinkedHashMap<>();
 
-    /** @param random safe for all threads */
+    /**
+     * Creates an empty member list.
+     *
+     * @param random must be thread-safe
+     */
     public ClusterMembers(InstantSource clock, RandomGenerator random) {
         this.clock = clock;
         this.random = random;
@@ -54,7 +61,7 @@ public final class ClusterMembers {
     /**
      * Adds a stream.
      *
-     * @param store signature of the store with the names of a filer; 0 if it is not known
+     * @param store the signature of the filer's metadata store, or 0 if unknown
      * @return the update to announce, if this is a new member
      */
     synchronized Optional<ClusterNodeUpdate> join(KeepConnectedRequest request, int store) {
@@ -67,7 +74,11 @@ public final class ClusterMembers {
         return before == null ? Optional.of(update(request, true)) : Optional.empty();
     }
 
-    /** Removes a stream. @return the update to announce, if it was the last one of its member */
+    /**
+     * Removes a stream.
+     *
+     * @return the update to announce, if it was the member's last stream
+     */
     synchronized Optional<ClusterNodeUpdate> leave(KeepConnectedRequest request) {
         if (request.getClientType().equals(MASTER)) return Optional.of(update(request, false));
         Member before = members.get(key(request));
@@ -80,7 +91,7 @@ public final class ClusterMembers {
         return Optional.of(update(request, false));
     }
 
-    /** The filers of a group, as updates that add them. */
+    /** Returns a group's filers as add updates. */
     synchronized List<ClusterNodeUpdate> filersOf(String group) {
         List<ClusterNodeUpdate> filers = new ArrayList<>();
         members.forEach((key, member) -> {
@@ -91,7 +102,7 @@ public final class ClusterMembers {
         return filers;
     }
 
-    /** All filers that are connected, in the order in which they came. */
+    /** Returns all connected filers, in connection order. */
     public synchronized List<Filer> filers() {
         List<Filer> filers = new ArrayList<>();
         members.forEach((key, member) -> {
@@ -100,15 +111,15 @@ public final class ClusterMembers {
         return filers;
     }
 
-    /** Addresses of the filers of a group, sorted. */
+    /** Returns the sorted addresses of a group's filers. */
     synchronized List<String> filerAddresses(String group) {
         return members.keySet().stream()
                 .filter(key -> key.type.equals(FILER) && key.group.equals(group)).map(Key::address).sorted().toList();
     }
 
     /**
-     * The members of a type and group, or of {@link #EVERY_GROUP}, in the order in which they connected. If {@code limit} is above 0, at
-     * most this many random ones.
+     * Returns the members of a type and group (or {@link #ANY_GROUP}), in connection order. If {@code limit} is
+     * positive, returns a random subset of at most that size.
      */
     public synchronized List<ClusterNode> list(String type, String group, int limit) {
         List<ClusterNode> nodes = new ArrayList<>();
@@ -127,14 +138,18 @@ public final class ClusterMembers {
         return nodes;
     }
 
-    /** Finds a member of a type in any group by its address. @return the address as the member gave it */
+    /**
+     * Finds a member of the given type by address, in any group.
+     *
+     * @return the member's self-reported address
+     */
     public synchronized Optional<String> find(String type, String address) {
         return members.keySet().stream()
                 .filter(key -> key.type.equals(type) && sameListener(key.address, address))
                 .map(Key::address).findAny();
     }
 
-    /** The same listener may be named with and without its gRPC port. */
+    /** Compares two addresses, either of which may omit the gRPC port. */
     private static boolean sameListener(String a, String b) {
         if (a.equals(b)) return true;
         try {

@@ -11,8 +11,8 @@ import java.util.Deque;
 import java.util.Optional;
 
 /**
- * One client that is subscribed to location changes. Messages wait in a bounded queue until the connection can take them. Safe
- * for all threads.
+ * A client subscribed to location changes. Messages are buffered in a bounded queue until the connection is ready for
+ * them. Thread-safe.
  */
 final class LocationSubscriber implements StreamObserver<KeepConnectedRequest> {
     private static final int QUEUE_LIMIT = 10_000;
@@ -20,7 +20,6 @@ final class LocationSubscriber implements StreamObserver<KeepConnectedRequest> {
     private final LocationSubscriptions subscriptions;
     private final boolean kelp;
     private final int store;
-    // All guarded by this.
     @GuardedBy("this")
     private final ServerCallStreamObserver<KeepConnectedResponse> answers;
     @GuardedBy("this")
@@ -33,8 +32,10 @@ final class LocationSubscriber implements StreamObserver<KeepConnectedRequest> {
     private boolean ended;
 
     /**
-     * @param kelp true if the client is a process of Kelp
-     * @param store signature of the store with the names of a filer; 0 if it is not known
+     * Creates a subscriber.
+     *
+     * @param kelp whether the client is a Kelp process
+     * @param store the signature of the filer's metadata store, or 0 if unknown
      */
     LocationSubscriber(
             LocationSubscriptions subscriptions, ServerCallStreamObserver<KeepConnectedResponse> answers, boolean kelp, int store) {
@@ -85,7 +86,8 @@ final class LocationSubscriber implements StreamObserver<KeepConnectedRequest> {
             }
         }
         subscriptions.tooSlow();
-        // Outside the lock, because the end of this member is announced to other subscribers, which have their own locks.
+        // Outside the lock, because this member's departure is announced to other subscribers, which have their own
+        // locks.
         end(Status.RESOURCE_EXHAUSTED.withDescription(
                 "client is too slow: " + QUEUE_LIMIT + " updates are queued; reconnect to get a full list"));
     }
@@ -100,7 +102,7 @@ final class LocationSubscriber implements StreamObserver<KeepConnectedRequest> {
         subscriptions.ended(this, identification());
     }
 
-    /** Ends the stream at once. */
+    /** Ends the stream immediately. */
     void end(Status status) {
         synchronized (this) {
             if (ended) return;

@@ -23,11 +23,11 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.random.RandomGenerator;
 
 /**
- * Sends volume locations to subscribed clients: first all current ones, then every change in order. A client that reads too
- * slowly is disconnected, so that it starts again with a complete list instead of using a wrong one. Safe for all threads.
+ * Streams volume locations to subscribed clients: first a full snapshot, then every change in order. A slow client is
+ * disconnected, so that it starts over with a full snapshot instead of using stale locations. Thread-safe.
  */
 public final class LocationSubscriptions implements AutoCloseable {
-    /** Client types that use the lock ring of their group. */
+    /** Client types that use their group's lock ring. */
     private static final Set<String> RING_READERS = Set.of(ClusterMembers.FILER, "s3");
 
     private final LeadershipStatus leadership;
@@ -37,14 +37,16 @@ public final class LocationSubscriptions implements AutoCloseable {
     private final LockRingNotifier lockRings;
     private final RandomGenerator random;
     private final Runnable onTooSlow;
-    /** In the order of arrival: an order by identity hash would differ between two simulations of one seed. */
+    /** Insertion-ordered, because identity-hash order would differ between simulation runs with the same seed. */
     private final Set<LocationSubscriber> subscribers = new CopyOnWriteArraySet<>();
 
     /**
-     * @param members the filers, brokers and S3 gateways that are connected, which this keeps up to date
-     * @param onFiler called when a filer has connected; must be quick
-     * @param random safe for all threads
-     * @param onTooSlow called for every client that was disconnected because it read too slowly
+     * Creates the publisher.
+     *
+     * @param members the connected filers, brokers and S3 gateways, which this class keeps up to date
+     * @param onFiler called when a filer connects; must return quickly
+     * @param random must be thread-safe
+     * @param onTooSlow called for each client that is disconnected for being too slow
      */
     public LocationSubscriptions(
             LeadershipStatus leadership, LiveTopology topology, ClusterMembers members, Runnable onFiler, InstantSource clock,
@@ -58,7 +60,7 @@ public final class LocationSubscriptions implements AutoCloseable {
         this.onTooSlow = onTooSlow;
     }
 
-    /** The filers, brokers and S3 gateways that are connected. */
+    /** Returns the connected filers, brokers and S3 gateways. */
     public ClusterMembers members() {
         return members;
     }
@@ -68,7 +70,7 @@ public final class LocationSubscriptions implements AutoCloseable {
         return new LocationSubscriber(this, answers, KelpPeerHeader.isCalling(), KelpPeerHeader.filerStore());
     }
 
-    /** Sends a change to all subscribers. Quick; must be called in the order of the changes. */
+    /** Sends a change to all subscribers. Returns quickly; changes must be passed in order. */
     public void announce(LocationChange change) {
         announce(message(location(change)));
     }
@@ -79,7 +81,7 @@ public final class LocationSubscriptions implements AutoCloseable {
         subscribers.forEach(subscriber -> subscriber.end(Status.UNAVAILABLE.withDescription("master is shutting down")));
     }
 
-    /** Starts the subscription after the client identified itself. */
+    /** Starts the subscription once the client has identified itself. */
     void subscribed(LocationSubscriber subscriber, KeepConnectedRequest request) {
         if (!leadership.leads()) {
             Optional<ServerAddress> leader = leadership.leader();
@@ -101,11 +103,11 @@ public final class LocationSubscriptions implements AutoCloseable {
         }
         members.join(request, subscriber.store()).ifPresent(this::announce);
         if (request.getClientType().equals(ClusterMembers.FILER)) onFiler.run();
-        // Marks the end of the initial list. Clients of SeaweedFS do not expect this message.
+        // Marks the end of the initial snapshot. SeaweedFS clients do not expect this message.
         if (subscriber.isKelp()) subscriber.send(KeepConnectedResponse.getDefaultInstance());
     }
 
-    /** Gives the request a random address if it has none, to distinguish such clients. */
+    /** Assigns a random address to a request that has none, to tell such clients apart. */
     KeepConnectedRequest withAddress(KeepConnectedRequest request) {
         if (!request.getClientAddress().isEmpty()) return request;
         return request.toBuilder().setClientAddress(new UUID(random.nextLong(), random.nextLong()).toString()).build();

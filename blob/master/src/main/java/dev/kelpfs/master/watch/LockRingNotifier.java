@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Announces the lock ring of a filer group: the list of filers that share the group's locks. Filers often connect or disconnect
- * together, so the ring is announced when there was no change for a second. Safe for all threads.
+ * Announces a filer group's lock ring, the list of filers that share the group's locks. Filers often connect or
+ * disconnect together, so announcements are debounced by one second. Thread-safe.
  */
 final class LockRingNotifier {
     private static final Duration QUIET = Duration.ofSeconds(1);
@@ -23,7 +23,6 @@ final class LockRingNotifier {
     private final InstantSource clock;
     private final Function<String, List<String>> filersOf;
     private final Consumer<LockRingUpdate> announce;
-    // All guarded by this.
     @GuardedBy("this")
     private final Map<String, Long> changes = new HashMap<>();
     @GuardedBy("this")
@@ -32,8 +31,10 @@ final class LockRingNotifier {
     private long version;
 
     /**
-     * @param filersOf returns the addresses of the filers of a group
-     * @param announce sends the ring to all clients; called on a thread of its own
+     * Creates the notifier.
+     *
+     * @param filersOf returns the addresses of a group's filers
+     * @param announce sends the ring to all clients; called on a separate thread
      */
     LockRingNotifier(InstantSource clock, Function<String, List<String>> filersOf, Consumer<LockRingUpdate> announce) {
         this.clock = clock;
@@ -41,7 +42,7 @@ final class LockRingNotifier {
         this.announce = announce;
     }
 
-    /** Schedules an announcement after a filer of the group connected or disconnected. */
+    /** Schedules an announcement after a filer in the group connected or disconnected. */
     void changed(String group) {
         long change;
         synchronized (this) {
@@ -50,7 +51,7 @@ final class LockRingNotifier {
         Thread.ofVirtual().name("kelp-master-lock-ring").start(() -> notifyWhenStable(group, change));
     }
 
-    /** The ring of a group that was last announced. */
+    /** Returns the ring most recently announced for a group. */
     synchronized Optional<LockRingUpdate> last(String group) {
         return Optional.ofNullable(rings.get(group));
     }
@@ -76,7 +77,10 @@ final class LockRingNotifier {
         announce.accept(ring);
     }
 
-    /** Versions use the wall clock, so that they also increase when another master becomes leader. No version is used twice. */
+    /**
+     * Versions are based on the wall clock, so that they keep increasing across leader changes. A version is never
+     * reused.
+     */
     @GuardedBy("this")
     private long nextVersion() {
         version = Math.max(version + 1, EpochNanos.now(clock));

@@ -1,6 +1,6 @@
 /**
- * Streams that tell clients where volumes are, and the list of filers and other members that are connected by one. Start at
- * {@link dev.kelpfs.master.watch.LocationSubscriptions}. Source: docs/protocol/master.md, Following volume locations.
+ * Streams that push volume locations to clients, and the list of filers and other members connected through them. Start
+ * at {@link dev.kelpfs.master.watch.LocationSubscriptions}. Source: docs/protocol/master.md, Watching volume locations.
  */
 @NullMarked
 package dev.kelpfs.master.watch;

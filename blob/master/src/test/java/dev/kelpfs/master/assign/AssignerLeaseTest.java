@@ -47,8 +47,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Nothing is assigned without the leadership lease, not even to requests that arrived before it ended. Everything is real except
- * for the volume servers.
+ * Verifies that nothing is assigned without the leadership lease, even for requests that arrived before it expired.
+ * Only the volume servers are faked.
  */
 class AssignerLeaseTest implements LiveTopology.Listener {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -116,7 +116,7 @@ class AssignerLeaseTest implements LiveTopology.Listener {
         return new AssignOptions(1, key, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), 0, 1, 0, 0);
     }
 
-    /** Blocks until volumes may be made. */
+    /** Blocks volume creation until the test releases it. */
     private final class BlockingCreator implements VolumeCreator {
         @Override
         public void create(NodeLocation server, AllocateVolumeRequest request) throws IOException {

@@ -14,9 +14,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The log of a follower. The test chooses the leader. */
+/** A follower's log whose leader is chosen by the test. */
 final class FollowingLog implements StateLog {
-    /** Tells that a leader may still be found. */
+    /** Quorum status indicating that a leader may still be elected. */
     static final LeaderWaitQueue.QuorumStatus HOPEFUL = new LeaderWaitQueue.QuorumStatus() {
         @Override
         public String waitReason() {
@@ -29,7 +29,7 @@ final class FollowingLog implements StateLog {
         }
     };
 
-    /** The leadership of a master that is never elected. */
+    /** Leadership state of a master that is never elected. */
     static final PendingLeadership NEVER_LEADS = new PendingLeadership() {
         @Override
         public boolean isTermStarting() {

@@ -34,14 +34,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ForwardedOnceTest {
-    /** Limit for waiting for probes, so that the test fails instead of hanging. */
+    /** Timeout for waiting on probes, so that the test fails instead of hanging. */
     private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     private final AtomicInteger asked = new AtomicInteger();
-    /** How many probes the first leader still answers. */
+    /** Number of probes that the first leader will still respond to. */
     private final AtomicInteger probeResponses = new AtomicInteger();
 
-    /** A clock whose sleeps end at once. */
+    /** A ticker whose sleeps return immediately. */
     private static final class InstantTicker implements Ticker {
         @Override
         public long nanos() {
@@ -52,7 +52,7 @@ class ForwardedOnceTest {
         public void sleep(Duration time) {}
     }
 
-    /** Accepts requests and closes the connection without a response, each time. */
+    /** Accepts each request and closes the connection without responding. */
     private void dieWhileAsked(ServerSocket leader) {
         while (true) {
             try (Socket connection = leader.accept()) {
@@ -63,14 +63,14 @@ class ForwardedOnceTest {
         }
     }
 
-    /** Accepts a request and stalls, while another master becomes the leader. */
+    /** Accepts a request and stalls while another master becomes the leader. */
     private void pauseWhileAsked(ServerSocket leader, FollowingLog log, ServerAddress next) {
         try (Socket connection = leader.accept()) {
             if (connection.getInputStream().read() >= 0) asked.incrementAndGet();
             log.follow(next);
             while (connection.getInputStream().read() >= 0) { }
         } catch (IOException closed) {
-            // the end of the test
+            // The test has finished.
         }
     }
 
@@ -83,7 +83,7 @@ class ForwardedOnceTest {
         assertThat(asked).hasValue(1);
     }
 
-    /** Otherwise it would wait for the response until the timeout. */
+    /** Without cancellation, the follower would wait for the response until the timeout. */
     @ParameterizedTest
     @ValueSource(strings = {"/vol/vacuum", "/col/delete?collection=a"})
     void requestsToAPausedLeaderAreCancelled(String request) throws Exception {
@@ -93,7 +93,7 @@ class ForwardedOnceTest {
         assertThat(asked).hasValue(1);
     }
 
-    /** The old leader only transferred its leadership, and an upload may take long. */
+    /** The old leader has only transferred leadership, and an upload can take a long time. */
     @Test
     void aRespondingFormerLeaderMayFinishARequest() throws Exception {
         probeResponses.set(Integer.MAX_VALUE);
@@ -102,7 +102,7 @@ class ForwardedOnceTest {
         assertThat(answer.body()).isEqualTo("done");
     }
 
-    /** The leader stopped in the middle of its response. Clients do not see that as an internal error. */
+    /** The leader stops in the middle of its response. Clients must not see this as an internal error. */
     @Test
     void aTruncatedResponseIsRequestedAgain() throws Exception {
         HttpResponse<String> answer = ask("/dir/assign", (leader, _) -> {
@@ -119,7 +119,7 @@ class ForwardedOnceTest {
             while (!request.readLine().isEmpty()) { }
             connection.getOutputStream().write(("HTTP/1.1 200 OK\r\n" + rest).getBytes(StandardCharsets.US_ASCII));
         } catch (IOException closed) {
-            // the end of the test
+            // The test has finished.
         }
     }
 
@@ -132,7 +132,7 @@ class ForwardedOnceTest {
             while (probeResponses.get() > Integer.MAX_VALUE - 3 && System.nanoTime() - since < MAX_NANOS) Thread.onSpinWait();
             connection.getOutputStream().write("HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\ndone".getBytes(StandardCharsets.US_ASCII));
         } catch (IOException closed) {
-            // the end of the test
+            // The test has finished.
         }
     }
 

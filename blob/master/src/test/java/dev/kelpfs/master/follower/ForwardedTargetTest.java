@@ -33,7 +33,7 @@ class ForwardedTargetTest {
             StringBuilder query = new StringBuilder();
             int length = random.nextInt(12);
             for (int i = 0; i < length; i++) {
-                // All characters that a request line allows, with a preference for those with a special meaning.
+                // Any character that is legal in a request line, biased towards those with special meaning.
                 query.append(random.nextBoolean() ? "%&=+;a1?".charAt(random.nextInt(8)) : (char) (0x21 + random.nextInt(0xff - 0x21)));
             }
             String raw = query.toString().replace("\u007f", "");

@@ -6,7 +6,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class HttpForwarderTest {
-    /** A leader that crashes may have handled the request already: `curl /vol/grow?count=3` must not create six volumes. */
+    /**
+     * A leader that crashes may already have handled the request: {@code curl /vol/grow?count=3} must not create six
+     * volumes.
+     */
     @ParameterizedTest
     @CsvSource({
         "true,/dir/lookup,true",

@@ -30,7 +30,7 @@ class LeaderWaitQueueTest {
         passed.addAndGet(time.toNanos());
     }
 
-    /** An assignment that waited for a new volume, for example. */
+    /** For example, an assign request that waited for a new volume. */
     @Test
     void timeAtALeaderDoesNotCountAsWaiting() throws Exception {
         assertThat(waitQueue.atLeader(this::slowAtFirst)).isEqualTo(SECOND);

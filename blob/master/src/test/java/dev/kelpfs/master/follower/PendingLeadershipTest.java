@@ -26,7 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Requests that a master receives between its election and the start of its term. */
+/** Tests requests that a master receives between its election and the start of its term. */
 class PendingLeadershipTest {
     @Test
     void requestsWaitForTheTermAndAreAnsweredLocally() throws Exception {
@@ -67,7 +67,7 @@ class PendingLeadershipTest {
         }
     }
 
-    /** The test decides whether and when the term starts. */
+    /** A pending term; the test controls whether and when it starts. */
     private static final class Beginning implements PendingLeadership {
         private final boolean succeeds;
         private final CountDownLatch waiting = new CountDownLatch(1);

@@ -38,7 +38,7 @@ class GrowthPlanTest {
 
     @Test
     void twoVolumesAreAddedWhenTooManyAreCrowded() {
-        // 0.9 of 4 is 3.6. Two crowded volumes and the two that will be crowded soon are above it.
+        // The threshold is 0.9 * 4 = 3.6. Two crowded volumes plus the two that will soon be crowded exceed it.
         assertThat(plan(layout("000", 4, 2, 4, "r1", "r2"))).containsExactly(anywhere("000", 2));
         assertThat(plan(layout("000", 4, 1, 4, "r1", "r2"))).isEmpty();
         assertThat(plan(layout("000", 8, 8, 4, "r1", "r2"))).as("twice the requested count is enough").isEmpty();
@@ -68,7 +68,10 @@ class GrowthPlanTest {
         assertThat(plan(dependsOn(7, "000"), rack)).isEmpty();
     }
 
-    /** A new server gave its only slot to a collection that could be written to already; the next collection got none. */
+    /**
+     * Regression: a new server's only slot went to a collection that was already writable, leaving none for the next
+     * collection.
+     */
     @Test
     void theLastRoomIsLeftToThoseWhoWait() {
         List<CandidateNode> rack = List.of(new CandidateNode("a", "dc", "r", "h1", 0), new CandidateNode("b", "dc", "r", "h2", 1));

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests proactive growth with real parts except for the volume servers. */
+/** Tests proactive growth. Only the volume servers are faked. */
 class ProactiveGrowthTest implements LiveTopology.Listener {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final LayoutKey KEY = new LayoutKey(CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD);
@@ -51,10 +51,10 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
     private RegistryUpdater registryUpdater;
     private VolumeGrower grower;
     private ProactiveGrowth growth;
-    /** True if no server connected recently. */
+    /** True if no server has connected recently. */
     private volatile boolean settled = true;
     private volatile Duration pause = Duration.ofMillis(20);
-    /** Collections that have volumes on servers which are not connected. */
+    /** Collections that have volumes on disconnected servers. */
     private volatile Set<String> absent = Set.of();
 
     @BeforeEach
@@ -190,7 +190,7 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
         assertThat(Set.copyOf(createdOn)).as("not all volumes are on the first server").hasSizeGreaterThan(1);
     }
 
-    /** Many buckets have few files each. With several volumes for each, a few of them would take all slots. */
+    /** Many buckets hold only a few files. If each got several volumes, a few buckets would use up all slots. */
     @Test
     void aNamedCollectionBeginsWithOneVolumeAndGetsMoreWhenItIsUsed() throws Exception {
         for (String id : List.of("a", "b", "c")) heartbeat(id, "r");

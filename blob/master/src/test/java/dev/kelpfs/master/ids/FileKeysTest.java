@@ -55,7 +55,7 @@ class FileKeysTest {
         }
     }
 
-    /** A master that lost its state has reserved the first keys again, before a volume server shows that it has them. */
+    /** A master that lost its state reserves the first keys again before a volume server reports them as used. */
     @Test
     void aReportedKeyThatIsReservedAgainIsNotGivenOut() throws Exception {
         try (LocalLog log = open(new MemoryDisk())) {
@@ -66,14 +66,14 @@ class FileKeysTest {
         }
     }
 
-    /** After a crash that cut the log, some keys are reserved below those that are skipped. */
+    /** After a crash truncated the log, some keys are reserved below the skipped range. */
     @Test
     void keysBelowAReportedOneAreNotGivenOutAfterOthersWereSkipped() throws Exception {
         try (LocalLog log = open(new MemoryDisk())) {
             FileKeys keys = keys(log);
             assertThat(await(keys, 1).getAsLong()).isEqualTo(1);
             keys.skip(0);
-            // Until the next block is reserved, which raises the mark.
+            // Consume keys until the next block is reserved, which raises the high-water mark.
             for (long key = 1; key < 90_000; key = await(keys, 1000).getAsLong()) continue;
             Await.until("the next keys are reserved", Duration.ofSeconds(60), () -> log.read(MasterState::highestKey) > 1L << 32);
             keys.seen(2_000_000_000L);
@@ -108,7 +108,7 @@ class FileKeysTest {
     @Test
     void noKeyIsGivenOutTwiceWhenTheClockJumps() throws Exception {
         Instant start = Instant.parse("2026-12-18T00:00:00Z");
-        // Every reading of the clock is a random moment within an hour, so it goes back as often as forward.
+        // Each clock reading is a random instant within one hour, so time goes backward as often as forward.
         noneIsGivenTwice(random -> new SnowflakeKeys(random.nextInt(1024), () -> start.plusMillis(random.nextInt(3_600_000))));
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class SnowflakeKeysTest {
     private static final Instant MOMENT = Instant.parse("2026-12-18T00:00:00Z");
-    /** 508,717,025,343 ms after the first moment, node 5, step 0. */
+    /** 508,717,025,343 ms after the snowflake epoch, node 5, sequence 0. */
     private static final long FIRST = 2_133_713_854_264_266_752L;
     private static final long MILLI = 1L << 22;
 

@@ -52,7 +52,7 @@ class AdminLocksTest {
         AdminLocks.Outcome.Leased third = leased("shell", first.token(), first.sinceEpochNanos());
         pass(Duration.ofSeconds(9));
         AdminLocks.Outcome.Leased fourth = leased("shell", third.token(), third.sinceEpochNanos());
-        // Older tokens are invalid after the client received a newer one.
+        // Older tokens are invalid once the client has received a newer one.
         assertThat(locks.lease("shell", "me", "", first.token(), first.sinceEpochNanos())).isInstanceOf(AdminLocks.Outcome.Held.class);
         locks.release("shell", first.token(), first.sinceEpochNanos());
         assertThat(locks.holders()).hasSize(1);
@@ -63,7 +63,7 @@ class AdminLocksTest {
         assertThat(locks.lease("shell", "other", "", 0, 0)).isInstanceOf(AdminLocks.Outcome.Held.class);
     }
 
-    /** So that a client on a slow machine can go on with its work, and knows when it must not. */
+    /** This lets a client on a slow machine continue its work, and detect when it must stop. */
     @Test
     void anExpiredLeaseIsRenewedUnlessSomebodyElseHadTheLock() {
         AdminLocks.Outcome.Leased first = leased("shell", 0, 0);

@@ -47,7 +47,7 @@ class PlacementRuleTest {
                 }
             }
         }
-        // Each kind of result occurred often.
+        // Every kind of result must be well covered.
         assertThat(chosen).isGreaterThan(500);
         assertThat(refused).isGreaterThan(500);
         assertThat(hindered).isGreaterThan(50);
@@ -175,7 +175,7 @@ class PlacementRuleTest {
         assertThat(elsewhere).extracting(CandidateNode::dataCenter).hasSize(replication.otherDataCenters()).doesNotHaveDuplicates();
     }
 
-    /** Counts the valid placements for each main copy. */
+    /** Returns whether a valid placement exists, trying each candidate as the primary replica. */
     private static boolean exists(List<CandidateNode> candidates, PlacementConstraints constraints) {
         List<CandidateNode> free = candidates.stream().filter(PlacementRuleTest::isFree).toList();
         return free.stream().filter(constraints::admits).anyMatch(main -> {
@@ -194,7 +194,7 @@ class PlacementRuleTest {
         return candidate.freeSlots() > 0 && candidate.unavailability() instanceof UnavailabilityReason.None;
     }
 
-    /** The candidates after all unresponsive ones have come back. */
+    /** Returns the candidates as they would be if all unresponsive servers had recovered. */
     private static List<CandidateNode> answering(List<CandidateNode> candidates) {
         return candidates.stream().map(candidate -> candidate.unavailability() instanceof UnavailabilityReason.Maintenance ? candidate
                 : new CandidateNode(candidate.nodeId(), candidate.dataCenter(), candidate.rack(), candidate.host(), candidate.freeSlots()))

@@ -30,7 +30,7 @@ class EarlyPingsTest {
     private static final RegisteredNode NODE =
             RegisteredNode.newBuilder().setId("n").setAddress("10.0.0.1:8080").setGrpcPort(18080).setUp(true).build();
 
-    /** Otherwise a dead server would count as up for a minute. */
+    /** Without the retry, a dead server would be considered up for a minute. */
     @Test
     void aPingThatFailsHereIsSentAgain() throws Exception {
         AtomicInteger pings = new AtomicInteger();
@@ -48,7 +48,7 @@ class EarlyPingsTest {
         assertThat(pings).hasValue(2);
     }
 
-    /** Follows a leader until the test takes it away. */
+    /** A log that follows a leader until the test removes it. */
     private static final class LeaderlessLog implements StateLog {
         private final MasterState state = new MasterState();
         private Consumer<Leadership> listener = _ -> { };

@@ -6,7 +6,10 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class NodeRecoveryTest {
-    /** A new leader of a thousand servers called those down that were well, and their files were not found for seconds. */
+    /**
+     * Regression: the new leader of a thousand servers marked healthy ones as down, so lookups of their files failed
+     * for several seconds.
+     */
     @Test
     void serversOfALargeClusterMayBeSilentForLonger() {
         assertThat(NodeRecovery.longestSilence(3)).isLessThan(Duration.ofMillis(2_100));

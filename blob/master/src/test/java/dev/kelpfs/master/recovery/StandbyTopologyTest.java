@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** A topology that has followed the registry is the same as one that is made from it. */
+/** Verifies that a topology updated incrementally from the registry equals one built from scratch. */
 class StandbyTopologyTest implements LiveTopology.Listener {
     private static final TopologySettings SETTINGS = new TopologySettings(1 << 30, 0.9, false);
     private static final int VOLUMES = 8;
@@ -64,7 +64,7 @@ class StandbyTopologyTest implements LiveTopology.Listener {
                     .setShardBits(random.nextInt(4)));
             default -> change.addReplicas(RegisteredReplica.newBuilder().setNodeId(node).setVolumeId(volume)
                     .setCollection(volume > 4 ? "pictures" : "").setReplicaPlacement(volume % 2).setReadOnly(random.nextInt(4) == 0)
-                    // A volume that was full stays closed for a while, so the same ones are full all the time.
+                    // A full volume stays closed for a while, so keep the set of full volumes constant.
                     .setFull(volume == VOLUMES));
         }
         return change.build();

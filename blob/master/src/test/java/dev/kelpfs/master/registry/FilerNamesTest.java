@@ -27,7 +27,9 @@ class FilerNamesTest {
     private volatile List<ClusterMembers.Filer> connected = List.of(new ClusterMembers.Filer(5, "", "10.0.0.8:8888"));
     private final FilerNames names = new FilerNames(log, () -> connected, () -> Instant.ofEpochSecond(1_700_000_000));
 
-    /** The master notes every few seconds who has gone, perhaps just when somebody says that it does not come back. */
+    /**
+     * The master records departed filers every few seconds, which can race with a request to forget one permanently.
+     */
     @Test
     void whatIsForgottenDoesNotComeBackByAnOlderChange() throws Exception {
         names.compare(false);
@@ -54,7 +56,7 @@ class FilerNamesTest {
         assertThat(names.unserved()).as("the filer rejoined and left again").containsExactly("10.0.0.8:8888");
     }
 
-    /** A filer without files says so when it stops, perhaps before the masters have noted that there is one. */
+    /** An empty filer deregisters on shutdown, possibly before the masters have recorded its existence. */
     @Test
     void whatIsStillToBeRememberedCanBeForgotten() throws Exception {
         names.compare(false);
@@ -73,11 +75,11 @@ class FilerNamesTest {
         assertThat(names.list()).isEmpty();
     }
 
-    /** Commits when the test says so. */
+    /** A log that commits only when the test tells it to. */
     private static final class SlowLog implements StateLog {
         private record Proposal(MasterCommand command, CompletableFuture<ApplyResult> result) {}
 
-        /** Guarded by this, like the next ones. */
+        /** Guarded by {@code this}, as are the following fields. */
         private final MasterState state = new MasterState();
         private final Queue<Proposal> proposals = new ArrayDeque<>();
         private long index;

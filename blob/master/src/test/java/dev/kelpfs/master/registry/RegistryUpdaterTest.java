@@ -44,7 +44,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Heartbeats reach the registry, even if commits fail at first. */
+/** Verifies that heartbeats reach the registry even if the first commits fail. */
 class RegistryUpdaterTest implements LiveTopology.Listener {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -80,7 +80,7 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
         assertThat(refused).hasValue(3);
     }
 
-    /** New volumes are not writable before the commit, so one failure must not cost a second. */
+    /** New volumes are not writable until the commit, so a single failure must not delay them by a full second. */
     @Test
     void theFirstRetryComesSoonAndLaterOnesLessOften() throws Exception {
         refusals.set(10);
@@ -100,7 +100,7 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
         Await.until("the volume is registered", TIMEOUT, this::isRegistered);
     }
 
-    /** The server has files in a format that it does not serve. "Not found" would be taken for a deletion. */
+    /** The server has files in a format that it cannot serve. Clients would mistake "not found" for a deletion. */
     @Test
     void unservedVolumesAreKnownWhileTheirServerIsDisconnected() throws Exception {
         HeartbeatSession stream = new HeartbeatSession(reason -> { }, true);
@@ -115,7 +115,10 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
         assertThat(registryUpdater.holders(new VolumeId(8))).isEqualTo(VolumeLocator.Holders.NONE);
     }
 
-    /** Those of an older loss were given up instead, and the new ones were missing a moment later. */
+    /**
+     * Regression: the volumes from an earlier loss were abandoned instead, and the new ones showed up as missing right
+     * afterwards.
+     */
     @Test
     void missingVolumesAreGivenUpOnceTheyAreRecorded() throws Exception {
         heartbeat();
@@ -138,7 +141,7 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
         }
     }
 
-    /** A server that loses its connection for a moment is down in the registry for a moment longer. */
+    /** After a brief disconnect, the registry still lists the server as down for a short time. */
     @Test
     void aServerThatIsBackIsNotTakenForItsOwnSuccessor() throws Exception {
         HeartbeatSession stream = new HeartbeatSession(reason -> { });
@@ -153,7 +156,7 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
         log.propose(StateCommands.changeRegistry(ChangeRegistry.newBuilder()
                 .addNodes(log.read(state -> state.registry().node("a").orElseThrow()).toBuilder().setUp(false)).build())).get();
         new MovedServers(log, topology, InstantSource.system()).check();
-        // Whatever it has proposed is committed before this.
+        // Anything that the check proposed is committed before this command.
         log.propose(StateCommands.reserveKeys(1, 0)).get();
         assertThat(isRegistered()).isTrue();
     }
@@ -168,7 +171,7 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
         return log.read(state -> state.registry().replica("a", 1).isPresent());
     }
 
-    /** Records pauses and sleeps only 1 ms each. */
+    /** Records the requested delays but sleeps only 1 ms for each. */
     private final class QuickTicker implements Ticker {
         @Override
         public long nanos() {

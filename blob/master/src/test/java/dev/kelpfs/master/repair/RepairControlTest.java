@@ -36,7 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What administrators say about repairs holds, whatever they said before. */
+/** Verifies that an administrator's latest repair command overrides earlier ones. */
 class RepairControlTest {
     private static final VolumeId SEVEN = new VolumeId(7);
     private static final VolumeId EIGHT = new VolumeId(8);
@@ -99,7 +99,7 @@ class RepairControlTest {
         assertThat(mayBegin(SEVEN)).isTrue();
     }
 
-    /** The missing copy may have come back, without the files and deletions that it has missed. */
+    /** The missing replica may have come back without the writes and deletes that it missed. */
     @Test
     void copiesThatDifferAreMadeEqualAlthoughTheCopyingWasPutOff() throws Exception {
         bothLackACopy();
@@ -109,7 +109,7 @@ class RepairControlTest {
         assertThatThrownBy(() -> postpone(SEVEN)).hasMessageContaining("are being reconciled; this finishes quickly and cannot be postponed");
     }
 
-    /** An administrator may hold the lock for days. Each change of the reason is a line in the log. */
+    /** An administrator may hold the lock for days, and every change of the wait reason is logged. */
     @Test
     void repairsThatWaitForTheLockSayNothingElseMeanwhile() throws Exception {
         List<String> reasons = new CopyOnWriteArrayList<>();
@@ -126,7 +126,7 @@ class RepairControlTest {
                 Thread.sleep(1);
             }
         };
-        // Called while the repair asks for the lock.
+        // Called while the repair requests the lock.
         AdminLocks locks = new AdminLocks(() -> 0, CLOCK, new SplittableRandom(1), () -> {
             reasons.add(control.status().getFirst().getPaused());
             return 1;
@@ -143,7 +143,7 @@ class RepairControlTest {
             repair.start();
             Await.until("the repair has requested the lock several times", Await.LONGEST, () -> reasons.size() > 10);
         }
-        // The first attempt comes before the reason is known.
+        // The first attempt happens before the reason is known.
         assertThat(List.copyOf(reasons).subList(5, 10)).containsOnly("admin lock is held by somebody");
     }
 

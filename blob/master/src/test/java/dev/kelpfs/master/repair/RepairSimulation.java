@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * A year of a cluster in which servers are down for a while or lose their disks, and the master's own plans are carried out as fast as the
- * network allows. Fails if a volume is lost though there was time to copy it. For one thread.
+ * Simulates one year of a cluster in which servers have outages or lose disks, and the master's real repair plans run
+ * as fast as the network allows. Fails if a volume is lost although there was time to re-replicate it. Not thread-safe.
  */
 final class RepairSimulation {
     private static final Duration TICK = Duration.ofMinutes(30);
@@ -33,26 +33,26 @@ final class RepairSimulation {
     private static final int SERVERS = 32;
     private static final int VOLUMES = 240;
     private static final int SLOTS = VOLUMES * 6 / SERVERS;
-    /** Volumes that the network can copy in one tick. */
+    /** Number of volumes that the network can copy in one tick. */
     private static final int COPIES_PER_TICK = 4;
     private static final int TICKS_BETWEEN_LOST_DISKS = 100;
     private static final int TICKS_BETWEEN_OUTAGES = 20;
     private static final int LONGEST_OUTAGE = 40;
     private static final int TICKS_BETWEEN_RACK_OUTAGES = 2_000;
-    /** Some of the ticks of a repair pass until the master waits no longer for the server, and until its plan is carried out. */
+    /** Ticks allowed for the master to stop waiting for a server and to start executing its repair plan. */
     private static final int TICKS_FOR_PLANNING = 3;
     private static final List<String> PLACEMENTS = List.of("001", "010", "011", "002");
 
     private final RandomGenerator random;
     private final RepairSchedule schedule = new RepairSchedule(RepairSettings.DEFAULT);
     private final List<ReplicaPlacement> placements = new ArrayList<>();
-    /** The servers with data of each volume, whether they are up or not. */
+    /** Servers that hold each volume, whether up or down. */
     private final List<Set<Integer>> holders = new ArrayList<>();
-    /** For each volume in how many ticks in a row it had one copy only, and that could be read. */
+    /** Per volume, the number of consecutive ticks with a single, readable replica. */
     private final int[] exposed = new int[VOLUMES];
-    /** The most volumes that had one copy only since that began. */
+    /** Per volume, the peak number of single-replica volumes since its exposure began. */
     private final int[] competing = new int[VOLUMES];
-    /** For each server the tick in which it is up again. */
+    /** Per server, the tick at which it comes back up. */
     private final int[] downUntil = new int[SERVERS];
     private int now;
     private int lostDisks;
@@ -67,7 +67,7 @@ final class RepairSimulation {
             placements.add(placement);
             holders.add(new HashSet<>(Set.of(random.nextInt(SERVERS))));
         }
-        // The first plans make the other copies.
+        // The initial plans create the remaining replicas.
         while (holders.stream().mapToInt(Set::size).sum() < placements.stream().mapToInt(ReplicaPlacement::copies).sum()) {
             RepairPlanner.plan(view(), _ -> true).forEach(this::apply);
         }
@@ -82,12 +82,12 @@ final class RepairSimulation {
         return copied;
     }
 
-    /** Volumes whose last copies were lost before there was time for another. */
+    /** Returns the number of volumes that lost their last replica before there was time to create another. */
     int lostVolumes() {
         return lostVolumes;
     }
 
-    /** The longest time that a volume had one copy only, while that could be read. */
+    /** Returns the longest time that a volume had a single, readable replica. */
     Duration longestExposure() {
         return TICK.multipliedBy(longestExposure);
     }
@@ -125,7 +125,7 @@ final class RepairSimulation {
                 throw new AssertionError("volume " + (volume + 1) + " was lost at tick " + now + " after " + exposed[volume] + " ticks with a single replica; " + allowed + " ticks were enough to copy all " + competing[volume] + " such volumes");
             }
             lostVolumes++;
-            // A new volume takes its place.
+            // A new volume replaces it.
             copies.add((server + 1) % SERVERS);
         }
     }
@@ -180,7 +180,7 @@ final class RepairSimulation {
         }
     }
 
-    /** What the master sees: the servers that are up, and their volumes. */
+    /** Returns the master's view: the live servers and their volumes. */
     private ClusterView view() {
         Map<Integer, StorageServer> servers = new HashMap<>();
         for (int server = 0; server < SERVERS; server++) {

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
-/** Simulates clusters whose disks are lost again and again, a year each; {@code -Dkelp.rounds=N} sets the number. */
+/** Simulates one year of repeated disk failures per cluster; {@code -Dkelp.rounds=N} sets the number of clusters. */
 class RepairSimulationTest {
     private static final long YEARS = 1;
 

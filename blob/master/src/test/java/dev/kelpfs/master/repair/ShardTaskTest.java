@@ -52,7 +52,7 @@ class ShardTaskTest {
     }
 
     /**
-     * The replica was offline while the volume was encoded. After the loss of a shard it must not be taken for newer
+     * The replica was offline while the volume was encoded. After a shard is lost, it must not be mistaken for newer
      * than the shards.
      */
     @Test

@@ -1,6 +1,6 @@
 package dev.kelpfs.master.simulation;
 
-/** An invariant was violated. */
+/** Thrown when an invariant is violated. */
 final class BrokenInvariantException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A program that stores files through any master, looks them up, and reads them back. */
+/** A client that stores files through any master, looks them up and reads them back. */
 final class ClientMachine {
     private static final Duration STORE_LIMIT = Duration.ofSeconds(3);
     private static final int ASSIGN_SECONDS = 11;
@@ -45,7 +45,11 @@ final class ClientMachine {
     private @Nullable StreamObserver<AssignRequest> stream;
     private boolean over;
 
-    /** @param streams whether it assigns ids over a stream */
+    /**
+     * Creates a client.
+     *
+     * @param streams whether to use the streaming assign RPC
+     */
     ClientMachine(Machine machine, boolean streams, Simulation.World world, Seed seed) {
         this.machine = machine;
         this.streams = streams;
@@ -61,7 +65,7 @@ final class ClientMachine {
         life.start(this::work);
     }
 
-    /** Starts no new operations. */
+    /** Stops issuing new operations. */
     void stop() {
         over = true;
     }
@@ -95,7 +99,7 @@ final class ClientMachine {
         return SeaweedGrpc.newBlockingStub(channels.to(master.address)).withDeadlineAfter(seconds, TimeUnit.SECONDS);
     }
 
-    /** Assigns a file id; empty if the master refuses. */
+    /** Requests a file id; returns empty if the master rejects the request. */
     Optional<AssignResponse> assign(Machine master, AssignRequest wish) {
         try {
             AssignResponse answer = master(master, ASSIGN_SECONDS).assign(wish);
@@ -133,7 +137,7 @@ final class ClientMachine {
         }
     }
 
-    /** Writes to all replicas, and records the file if all have acknowledged it. */
+    /** Writes to all replicas and records the file if all of them acknowledge it. */
     void store(AssignResponse place) {
         FileId first = FileId.parse(place.getFid());
         FileId id = new FileId(
@@ -157,7 +161,7 @@ final class ClientMachine {
         world.files().acknowledged(id, servers);
     }
 
-    /** Reports a server that did not respond to any master, like the real client; does not wait. */
+    /** Asynchronously reports an unresponsive server to a random master, as the real client does. */
     private void report(String url) {
         MastersGrpc.newStub(channels.to(anyMaster().address)).withDeadlineAfter(REPORT_SECONDS, TimeUnit.SECONDS)
                 .reportFailedWrite(FailedWrite.newBuilder().setServer(url).build(), new StreamObserver<>() {
@@ -177,7 +181,7 @@ final class ClientMachine {
         lookUp(anyMaster(), file.volume()).ifPresent(urls -> urls.forEach(url -> read(file, world.cluster().server(url))));
     }
 
-    /** Looks up a volume; empty if the master does not know. */
+    /** Looks up a volume; returns empty if the master cannot tell. */
     Optional<List<String>> lookUp(Machine master, int volume) {
         Set<VolumeMachine> expected = world.files().certain(master, volume);
         try {
@@ -197,7 +201,11 @@ final class ClientMachine {
         });
     }
 
-    /** Sends an HTTP request. @return empty if there was no response in time */
+    /**
+     * Sends a simulated HTTP request.
+     *
+     * @return the response, or empty on timeout
+     */
     private <T> Optional<T> ask(VolumeMachine server, Function<Store, T> question) {
         CompletableFuture<Optional<T>> answer = new CompletableFuture<>();
         Network network = world.network();

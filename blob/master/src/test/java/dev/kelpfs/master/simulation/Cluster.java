@@ -13,15 +13,15 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** All simulated machines, and checks that use their real state. */
+/** All simulated machines, plus checks against their actual state. */
 final class Cluster {
-    /** Time after which a new leader must have noticed that a server of Kelp is down. */
+    /** Time by which a new leader must have detected that a Kelp server is down. */
     private static final long PRESUMED_NANOS = TimeUnit.SECONDS.toNanos(6);
-    /** Time after which a server without heartbeats must be marked as silent: 15 s, checked every 2 s. */
+    /** Time by which a server without heartbeats must be marked silent: 15 s, checked every 2 s. */
     private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(19);
-    /** Time after which a killed process must be noticed, because its connections are reset. */
+    /** Time by which a killed process must be detected through its connection resets. */
     private static final long RESET_NANOS = TimeUnit.SECONDS.toNanos(3);
-    /** Time after which a fault has no more consequences. */
+    /** Time after which a fault no longer has any effect. */
     private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     final List<MasterMachine> masters;
@@ -47,7 +47,7 @@ final class Cluster {
         return masters.stream().filter(MasterMachine::believesToLead).findAny();
     }
 
-    /** The server that listens at {@code host:port}. */
+    /** Returns the server that listens on {@code host:port}. */
     VolumeMachine server(String url) {
         return servers.stream().filter(server -> server.machine.address.http().equals(url)).findAny()
                 .orElseThrow(() -> new IllegalArgumentException("no server with address " + url));
@@ -76,12 +76,12 @@ final class Cluster {
         if (now instanceof Leadership.Leading) leadsSince.put(master.name, time.nanos());
     }
 
-    /** True if the machine had no faults for {@link #CALM_NANOS}. */
+    /** Returns whether the machine has been fault-free for {@link #SETTLE_NANOS}. */
     boolean isUndisturbed(Machine machine) {
         return machine.isUndisturbed(time.nanos(), CALM_NANOS) && network.reachesAll(machine);
     }
 
-    /** Checks the servers that a leader has assigned. */
+    /** Checks the servers in a leader's assignment. */
     void checkPlaces(MasterMachine master, long term, int volume, AssignResponse answer) {
         for (String url : urls(answer)) {
             VolumeMachine server = server(url);
@@ -99,7 +99,7 @@ final class Cluster {
         }
     }
 
-    /** True if the registry of this master lists the volume on the server, and the server as up. */
+    /** Returns whether this master's registry lists the volume on the server and the server as up. */
     boolean isRegistered(Machine master, VolumeMachine server, int volume) {
         return master(master).log().read(state -> state.registry().replica(server.machine.name, volume).isPresent()
                 && state.registry().node(server.machine.name).filter(RegisteredNode::getUp).isPresent());

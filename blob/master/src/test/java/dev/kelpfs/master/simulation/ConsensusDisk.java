@@ -8,12 +8,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The persistent state of a Raft node. Index 0 is before the first entry. */
 final class ConsensusDisk {
-    /** @param command null for the first entry of a leader */
+    /**
+     * A log entry.
+     *
+     * @param command null for a leader's first entry
+     */
     record Entry(long term, @Nullable MasterCommand command) {}
 
     long term;
     @Nullable String votedFor;
-    /** Entries up to here survive a crash. */
+    /** Entries up to this index survive a crash. */
     int synced;
     int snapshotIndex;
     @Nullable MasterSnapshot snapshot;
@@ -39,13 +43,13 @@ final class ConsensusDisk {
         entries.add(entry);
     }
 
-    /** Removes the entries above this index. */
+    /** Removes the entries after this index. */
     void truncateTo(int index) {
         entries.subList(index, entries.size()).clear();
         synced = Math.min(synced, index);
     }
 
-    /** Removes the entries that were not synced. */
+    /** Discards unsynced entries. */
     void loseUnsynced() {
         truncateTo(Math.max(synced, snapshotIndex));
         synced = last();

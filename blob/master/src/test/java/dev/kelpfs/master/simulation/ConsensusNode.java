@@ -19,8 +19,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small implementation of Raft for one process: elections with pre-vote, log replication, leaders that step down
- * without contact to a majority, leadership transfer. Reports its decisions to {@link SimulatedLog}.
+ * A minimal single-process Raft implementation: pre-vote elections, log replication, leader step-down on loss of
+ * quorum, and leadership transfer. Reports its decisions to {@link SimulatedLog}.
  */
 final class ConsensusNode {
     static final Duration MIN_ELECTION = Duration.ofMillis(300);
@@ -87,7 +87,7 @@ final class ConsensusNode {
         return role == Role.LEADER;
     }
 
-    /** True if it has applied all entries of earlier terms. */
+    /** Returns whether this node is the leader and has applied all entries from earlier terms. */
     boolean isReady() {
         return role == Role.LEADER && committed >= firstOfTerm;
     }
@@ -115,7 +115,7 @@ final class ConsensusNode {
         }
     }
 
-    /** Called when the process of the leader has ended. */
+    /** Called when the leader's process has exited. */
     void leaderIsGone(String gone, long itsTerm) {
         if (disk.term == itsTerm && gone.equals(leader)) stand(true);
     }
@@ -137,7 +137,7 @@ final class ConsensusNode {
     private void awaitElection() {
         if (election != null) election.cancel();
         Duration timeout = MIN_ELECTION.plusNanos(random.nextLong(MIN_ELECTION.toNanos()));
-        // Only silence of a leader is tolerated for longer.
+        // The extra delay applies only while there is a leader.
         election = life.after(leader == null ? timeout : timeout.plus(delay.at(life.nanos())), () -> stand(false));
     }
 
@@ -147,7 +147,7 @@ final class ConsensusNode {
         leaderTerm = term;
     }
 
-    /** How long silence of other masters is tolerated. */
+    /** Returns how long other masters may stay silent. */
     private long toleratedNanos(Duration timeout) {
         return timeout.plus(delay.at(life.nanos())).toNanos();
     }
@@ -180,7 +180,7 @@ final class ConsensusNode {
         members.stream().filter(member -> !member.equals(self)).forEach(member -> post.send(member, question));
     }
 
-    /** False if it heard from a leader recently; the leader's lease depends on this. */
+    /** Returns false if this node has heard from a leader recently; the leader's lease depends on this. */
     private boolean mayVote(AskVote ask) {
         return ask.forced() || role != Role.LEADER && life.nanos() - heardNanos >= toleratedNanos(MIN_ELECTION);
     }
@@ -255,7 +255,7 @@ final class ConsensusNode {
         }
     }
 
-    /** @return its index */
+    /** Appends an entry and returns its index. */
     int append(@Nullable MasterCommand command) {
         disk.append(new Entry(disk.term, command));
         int index = disk.last();

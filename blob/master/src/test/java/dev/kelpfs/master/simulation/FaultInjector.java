@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Injects random faults, also several at the same time. Every fault is repaired after some time, or at the end. */
+/** Injects random, possibly overlapping faults. Every fault heals after a delay, or at the end of the run. */
 final class FaultInjector {
     private static final int MIN_PAUSE_MILLIS = 100;
     private static final int DEFAULT_PAUSE_MILLIS = 2500;
@@ -30,7 +30,7 @@ final class FaultInjector {
         });
     }
 
-    /** Repairs all faults. */
+    /** Heals all faults. */
     void end() {
         over = true;
         world.history().note("fault injection ends");
@@ -48,7 +48,7 @@ final class FaultInjector {
             case 2 -> kill(anyMaster(), random.nextInt(4) > 0);
             case 3 -> kill(anyServer(), random.nextBoolean());
             case 4 -> {
-                // Both on one machine.
+                // Simulates both running on the same machine.
                 boolean withPower = random.nextBoolean();
                 kill(leaderOrAny(), withPower);
                 kill(anyServer(), withPower);
@@ -157,7 +157,7 @@ final class FaultInjector {
         });
     }
 
-    /** Isolates two machines from each other. */
+    /** Partitions two machines from each other. */
     private void separate() {
         Machine master = anyMaster().machine;
         List<Machine> all = machines();

@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records all events and checks them against the invariants. The first violation ends the simulation.
  *
- * <p>The invariants: keys and volume ids are unique; ids are assigned only for volumes in the registry, only by the
- * leader of the newest term while it has its lease, and only from ranges reserved in that term; no files are assigned
- * to servers that are down for long; all masters apply the same entries; volumes stay in the registry as long as a
- * server has them; acknowledged files are found ({@link StoredFiles}).
+ * <p>The invariants: keys and volume ids are unique; ids are assigned only for registered volumes, only by the leader
+ * of the latest term while it holds its lease, and only from ranges reserved in that term; no files are assigned to
+ * servers that have long been down; all masters apply the same entries; volumes stay registered as long as a server has
+ * them; acknowledged files can be found ({@link StoredFiles}).
  */
 final class InvariantChecker {
-    /** Number of lines shown after a failure. */
+    /** Number of trace lines shown after a failure. */
     private static final int TAIL = Integer.getInteger("kelp.simulation.tail", 60);
 
     private final VirtualTime time;
@@ -36,7 +36,7 @@ final class InvariantChecker {
     private final List<Entry> appliedEntries = new ArrayList<>();
     private final Map<Long, Machine> leaders = new HashMap<>();
     private final NavigableMap<Long, Long> keys = new TreeMap<>();
-    /** The first keys of ranges, and the terms in which they were reserved. */
+    /** Maps the first key of each range to the term in which it was reserved. */
     private final NavigableMap<Long, Long> reservedIn = new TreeMap<>();
     private final Set<AssignResponse> forwarded = Collections.newSetFromMap(new IdentityHashMap<>());
     private @Nullable String broken;
@@ -68,7 +68,7 @@ final class InvariantChecker {
         return known;
     }
 
-    /** Adds a line that helps to understand a failure. */
+    /** Adds a line to the trace that is shown on failure. */
     void note(String what) {
         String line = time.nanos() / 1_000_000 + " ms: " + what;
         fingerprint = fingerprint * 31 + line.hashCode() * 17L + time.nanos();
@@ -82,7 +82,12 @@ final class InvariantChecker {
         cause = bug;
     }
 
-    /** @param invariant description of the invariant @param instead what happened */
+    /**
+     * Records a violation.
+     *
+     * @param invariant description of the invariant
+     * @param actual what happened instead
+     */
     void isBroken(String invariant, String instead) {
         if (broken != null) return;
         note("BROKEN");
@@ -93,12 +98,16 @@ final class InvariantChecker {
         return broken == null;
     }
 
-    /** @throws BrokenInvariantException if one is broken */
+    /**
+     * Checks for recorded violations.
+     *
+     * @throws InvariantViolationException if an invariant was violated
+     */
     void check() {
         if (broken != null) throw new BrokenInvariantException(broken + "\n  " + String.join("\n  ", tail), cause);
     }
 
-    /** A hash of all events, to compare runs. */
+    /** Returns a hash of all events, for comparing runs. */
     long fingerprint() {
         return fingerprint;
     }
@@ -118,7 +127,7 @@ final class InvariantChecker {
         cluster().stands(master, now);
     }
 
-    /** A master applied an entry of the log. */
+    /** Called when a master has applied a log entry. */
     void applied(int index, Entry entry, ApplyResult applied) {
         if (index <= appliedEntries.size()) {
             if (appliedEntries.get(index - 1) != entry) isBroken("all masters apply the same entries", "entry " + index + " differs: " + entry);
@@ -137,10 +146,10 @@ final class InvariantChecker {
         files().reserved(first + count - 1);
     }
 
-    /** A process sent a response. */
+    /** Called when a process has sent a response. */
     void sent(Machine by, Object message) {
         if (!(message instanceof AssignResponse answer) || answer.getFid().isEmpty()) return;
-        // Followers forward responses of the leader.
+        // Followers forward the leader's responses.
         if (forwarded.add(answer)) issued(by, answer);
     }
 

@@ -6,24 +6,24 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A machine with one process, which can be killed and restarted. The clocks of the machine continue. */
+/** A machine running one process that can be killed and restarted. The machine's clocks keep running. */
 final class Machine {
     final String name;
     final ServerAddress address;
-    /** Speed of its monotonic clock. */
+    /** Rate of the monotonic clock. */
     final double rate;
     final long bootNanos;
-    /** Offset of its wall clock. */
+    /** Offset of the wall clock. */
     Duration wallOffset = Duration.ZERO;
-    /** The process that runs now. */
+    /** The currently running process. */
     @Nullable SimulatedProcess life;
-    /** True without power: connections are not even refused. */
+    /** True while powered off: connection attempts are not even refused. */
     boolean vanished;
-    /** When its process ended; only valid without a process. */
+    /** Time at which the process exited; valid only while no process is running. */
     long deadSinceNanos;
-    /** When it last continued after a pause. */
+    /** Time of the last resume after a pause. */
     long resumedNanos;
-    /** When the last fault of this machine started or ended. */
+    /** Time at which the machine's last fault started or ended. */
     private long troubledNanos;
 
     private final List<SimulatedCall<?, ?>> unanswered = new ArrayList<>();
@@ -43,16 +43,16 @@ final class Machine {
         troubledNanos = nowNanos;
     }
 
-    /** True if it is running and had no faults for this time. */
+    /** Returns whether the machine is running and has been fault-free for the given time. */
     boolean isUndisturbed(long nowNanos, long forNanos) {
         SimulatedProcess now = life;
         return now != null && !now.isPaused() && nowNanos - troubledNanos > forNanos;
     }
 
     /**
-     * Ends the process.
+     * Kills the process.
      *
-     * @param withPower the machine stays up, so that connections are reset at once
+     * @param withPower whether the machine stays up, so that connections are reset immediately
      */
     void kill(boolean withPower, long nowNanos) {
         SimulatedProcess last = life;
@@ -69,7 +69,7 @@ final class Machine {
         }
     }
 
-    /** Starts a process. Connections of the last one are refused now. */
+    /** Starts a new process and resets the connections of the previous one. */
     void revive(SimulatedProcess next) {
         vanished = false;
         life = next;

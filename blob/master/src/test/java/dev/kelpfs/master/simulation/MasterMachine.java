@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A master: a simulated Raft node with the real code on top. */
+/** A simulated master: the real code on top of a simulated Raft node. */
 final class MasterMachine {
     final Machine machine;
     private final ConsensusDisk disk = new ConsensusDisk();
@@ -89,7 +89,7 @@ final class MasterMachine {
         life.start(running::stop);
     }
 
-    /** Its log refuses proposals for some time, although it is the leader. */
+    /** Makes the log reject proposals for a while, even though this master is the leader. */
     void refuseProposalsFor(Duration length) {
         SimulatedLog known = log;
         if (!machine.isUp() || known == null) return;
@@ -98,13 +98,13 @@ final class MasterMachine {
         known.refuseProposalsFor(length);
     }
 
-    /** Whether it assumes to be the leader, without checking its lease. */
+    /** Returns whether this master believes it is the leader, without checking its lease. */
     boolean believesToLead() {
         ConsensusNode known = node;
         return machine.isUp() && known != null && known.leads();
     }
 
-    /** The others notice that this process has ended, and start elections one after another. */
+    /** Notifies the other masters that this process has exited; they start elections one after another. */
     void announceDeath() {
         ConsensusNode last = node;
         if (last == null || !last.leads()) return;

@@ -8,12 +8,12 @@ import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulates up to a thousand clusters with faults; {@code -Dkelp.rounds=N} sets the number. Uses one thread, because
- * concurrent simulations would wait for each other, for example in class loading.
+ * Simulates up to a thousand clusters with injected faults; {@code -Dkelp.rounds=N} sets the number. Runs on one thread
+ * because concurrent simulations would block each other, for example during class loading.
  */
 class MastersSimulationTest {
     private static final long SEEDS = 1000;
-    /** Threads that are woken in the order of their identity hashes show in one of some twenty clusters. */
+    /** Nondeterminism from waking threads in identity-hash order shows up in only about one in twenty clusters. */
     private static final long REPEATED_SEEDS = 100;
 
     @Test

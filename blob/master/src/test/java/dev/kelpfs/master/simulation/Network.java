@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * The simulated network. Every connection has its own random numbers, so that the order in which a program writes to
- * several of them does not matter.
+ * The simulated network. Each connection has a separate random stream, so the order in which a process writes to its
+ * connections does not matter.
  */
 final class Network {
     private static final long MIN_NANOS = 50_000;
@@ -26,10 +26,15 @@ final class Network {
     private final Map<String, Machine> byGrpcAddress = new HashMap<>();
     private final Map<String, Link> links = new LinkedHashMap<>();
 
-    /** @param isReset the answer of a machine that knows nothing of the connection, which it gives whenever it is asked */
+    /**
+     * A message held back by a partition.
+     *
+     * @param isReset whether it is a connection reset, which a machine sends whenever it is contacted on an unknown
+     *     connection
+     */
     private record Waiting(Runnable sending, boolean isReset) {}
 
-    /** One direction between two machines. */
+    /** A one-way link between two machines. */
     private final class Link {
         private final SplittableRandom random;
         private final List<Waiting> waiting = new ArrayList<>();
@@ -55,7 +60,7 @@ final class Network {
             this.random = link.random.split();
         }
 
-        /** Sends over the connection; arrives in order, maybe late. */
+        /** Sends a message, which arrives in order but may be delayed. */
         void send(Runnable arrival) {
             send(arrival, false);
         }
@@ -75,7 +80,7 @@ final class Network {
         }
     }
 
-    /** One direction of a new connection. */
+    /** Opens one direction of a new connection. */
     Flow flow(Machine from, Machine to) {
         return new Flow(link(from, to));
     }
@@ -109,7 +114,7 @@ final class Network {
         return link(from, to).cut;
     }
 
-    /** True if it can exchange messages with all other machines. */
+    /** Returns whether the machine can exchange messages with all other machines. */
     boolean reachesAll(Machine machine) {
         return links.values().stream().noneMatch(link -> link.cut && (link.from == machine || link.to == machine));
     }
@@ -120,7 +125,7 @@ final class Network {
         mark(from, to);
     }
 
-    /** Restores this direction; messages of open connections are delivered now. */
+    /** Restores this direction and delivers the messages queued on open connections. */
     void heal(Machine from, Machine to) {
         Link link = link(from, to);
         if (!link.cut) return;
@@ -131,7 +136,7 @@ final class Network {
         waiting.forEach(one -> one.sending.run());
     }
 
-    /** Drops the undelivered messages of a machine without power. */
+    /** Drops the undelivered messages of a machine that has lost power. */
     void powerLost(Machine machine) {
         links.values().stream().filter(link -> link.from == machine).forEach(link -> link.waiting.removeIf(one -> !one.isReset));
     }

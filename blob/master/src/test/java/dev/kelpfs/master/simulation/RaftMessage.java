@@ -2,27 +2,35 @@ package dev.kelpfs.master.simulation;
 
 import java.util.List;
 
-/** The messages between Raft nodes. */
+/** Messages exchanged between Raft nodes. */
 sealed interface RaftMessage {
     long term();
 
     /**
-     * Asks for a vote.
+     * Requests a vote.
      *
-     * @param trial true for a pre-vote, which changes nothing
-     * @param forced the leader has transferred leadership, or its process has ended
+     * @param preVote true for a pre-vote, which changes no state
+     * @param forced whether the leader has transferred leadership or its process has exited
      */
     record AskVote(long term, int lastIndex, long lastTerm, boolean trial, boolean forced) implements RaftMessage {}
 
     record Vote(long term, long askedTerm, boolean trial, boolean granted) implements RaftMessage {}
 
-    /** @param sentNanos by the clock of the leader; comes back with the answer */
+    /**
+     * Replicates log entries.
+     *
+     * @param sentNanos send time on the leader's clock; echoed in the response
+     */
     record Append(long term, int previousIndex, long previousTerm, List<ConsensusDisk.Entry> entries, int committed, long sentNanos)
             implements RaftMessage {}
 
-    /** @param last the follower has everything up to here; if it did not take the entries, where to try next */
+    /**
+     * Response to {@link Append}.
+     *
+     * @param last the follower's last matching index or, if it rejected the entries, the index to try next
+     */
     record Appended(long term, boolean taken, int last, long sentNanos) implements RaftMessage {}
 
-    /** The leader transfers leadership to the receiver. */
+    /** Transfers leadership to the receiver. */
     record TakeOver(long term) implements RaftMessage {}
 }

@@ -11,9 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Waits after the faults until all operations work through every master and all stored files are found. */
+/**
+ * Waits, once fault injection has ended, until every master serves all operations and all stored files can be found.
+ */
 final class Recovery {
-    /** Servers of SeaweedFS need up to 11 s, and some waits in between add up. */
+    /** SeaweedFS servers need up to 11 s, and several intermediate waits add up. */
     static final Duration LONGEST = Duration.ofSeconds(40);
     private static final Duration AGAIN = Duration.ofMillis(250);
     private static final List<String> PLACEMENTS = List.of("000", "010");
@@ -59,7 +61,7 @@ final class Recovery {
         return client.assign(master.machine, AssignRequest.newBuilder().setCount(1).setReplication(placement).build());
     }
 
-    /** Waits until the master returns all servers with the volume. */
+    /** Waits until the master returns all servers that hold the volume. */
     private void awaitVolume(MasterMachine master, int volume) throws InterruptedException {
         Optional<List<String>> found = client.lookUp(master.machine, volume);
         while (found.isEmpty() || !Set.copyOf(found.get()).equals(holders(volume))) {
@@ -69,7 +71,7 @@ final class Recovery {
         }
     }
 
-    /** Waits until the registry of the master has the correct state of a server. */
+    /** Waits until the master's registry reflects the server's actual state. */
     private void awaitRegistry(MasterMachine master, VolumeMachine server) throws InterruptedException {
         while (true) {
             boolean isUp = master.log().read(state ->

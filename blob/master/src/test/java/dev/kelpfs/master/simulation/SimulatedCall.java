@@ -51,7 +51,7 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
         this.back = network.flow(target, client.machine);
     }
 
-    /** Runs the callbacks of one end in order, on a thread of its process. */
+    /** Runs the callbacks for one end of the call in order, on a thread of its process. */
     private static final class InOrder implements Executor {
         private final SimulatedProcess life;
         private final Deque<Runnable> steps = new ArrayDeque<>();
@@ -91,7 +91,10 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
         there.send(() -> connect(headers, FIRST_RETRY));
     }
 
-    /** In whole seconds, as all of ours are: the time of the machine that simulates must not matter. */
+    /**
+     * Returns the deadline rounded up to whole seconds (all of ours are), so that the host's real time cannot affect
+     * the simulation.
+     */
     private Duration deadline() {
         long nanos = options.getDeadline().timeRemaining(TimeUnit.NANOSECONDS);
         return Duration.ofSeconds(Math.max(1, Math.ceilDiv(nanos, TimeUnit.SECONDS.toNanos(1))));
@@ -107,7 +110,10 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
         }
     }
 
-    /** A machine without power answers nothing; then it is asked again, ever more rarely. */
+    /**
+     * Connects to the target. A powered-off machine does not respond, so the attempt is retried with exponential
+     * backoff.
+     */
     private void connect(Metadata headers, Duration nextRetry) {
         if (neverConnected) return;
         if (target.vanished) client.after(nextRetry, () -> connect(headers, nextRetry.multipliedBy(2)));
@@ -166,20 +172,20 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
         else neverConnected = true;
     }
 
-    /** Called when the process on this machine was killed or its connection reset; notifies the other end. */
+    /** Notifies the other end that the process on this machine was killed or its connection was reset. */
     void resetBy(Machine machine) {
         Status reset = Status.UNAVAILABLE.withDescription("Connection reset by peer");
         if (machine != target) there.reset(this::abandon);
         else back.reset(() -> ended(reset));
     }
 
-    /** The connection breaks at both ends. */
+    /** Breaks the connection at both ends. */
     void cut() {
         resetBy(target);
         resetBy(client.machine);
     }
 
-    /** The other end has closed the call. */
+    /** Called when the other end has closed the call. */
     private void ended(Status status) {
         client.closed(this);
         finish(status);
@@ -197,7 +203,7 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
         if (responses == null || client.isDead()) return;
         if (inOrder == null) inOrder = new InOrder(client);
         Executor executor = options.getExecutor();
-        // Always on a thread of the process, so that it waits while the process is paused.
+        // Always deliver on one of the process's threads, so that delivery blocks while the process is paused.
         if (executor == null) inOrder.execute(() -> step.accept(responses));
         else inOrder.execute(() -> executor.execute(() -> step.accept(responses)));
     }
@@ -215,7 +221,7 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
             this.steps = new InOrder(life);
         }
 
-        /** What is registered under the name of a method has the types of the method. */
+        /** The cast is safe: a handler registered under a method's name has that method's types. */
         @SuppressWarnings("unchecked")
         void start(ServerMethodDefinition<?, ?> definition, Metadata headers) {
             ServerCallHandler<Q, A> begin = ((ServerMethodDefinition<Q, A>) definition).getServerCallHandler();

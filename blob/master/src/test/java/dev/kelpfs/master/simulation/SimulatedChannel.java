@@ -9,7 +9,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import java.util.concurrent.TimeUnit;
 
-/** A simulated gRPC channel from a process to a machine. It connects for every call and has no state. */
+/** A simulated gRPC channel from a process to a machine. Stateless: it opens a new connection for each call. */
 final class SimulatedChannel extends ManagedChannel {
     private final SimulatedProcess client;
     private final Machine target;
@@ -23,7 +23,7 @@ final class SimulatedChannel extends ManagedChannel {
         this.history = history;
     }
 
-    /** All channels of a process. */
+    /** Creates the channels for a process. */
     static RpcChannels of(SimulatedProcess client, Network network, InvariantChecker history) {
         return new RpcChannels((ServerAddress server) -> new SimulatedChannel(client, network.at(server.grpc()), network, history));
     }

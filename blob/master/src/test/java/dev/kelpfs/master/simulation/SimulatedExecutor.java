@@ -5,8 +5,8 @@ import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Starts a thread for every task, in the simulated process of the caller. The executors of the JDK cannot be used,
- * because they share locks with JDK threads outside of the simulation.
+ * Starts one thread per task in the caller's simulated process. The JDK's executors cannot be used because they share
+ * locks with JDK threads outside the simulation.
  */
 final class SimulatedExecutor extends AbstractExecutorService {
     @Override
@@ -14,7 +14,7 @@ final class SimulatedExecutor extends AbstractExecutorService {
         Thread.ofVirtual().start(task);
     }
 
-    /** Simulated processes are always killed. */
+    /** Does nothing: simulated processes are always killed rather than shut down. */
     @Override
     public void shutdown() {}
 

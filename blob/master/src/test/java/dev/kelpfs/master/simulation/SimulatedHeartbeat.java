@@ -24,9 +24,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The heartbeats of a simulated volume server: a full one first, then changes. A server of Kelp asks all masters for
- * the leader and follows the highest term; one of SeaweedFS follows the leader that a master names, with longer
- * delays.
+ * Sends the heartbeats of a simulated volume server: a full one first, then deltas. A Kelp server watches all masters
+ * for the leader and follows the highest term; a SeaweedFS server follows the leader that a master redirects it to,
+ * with longer delays.
  */
 final class SimulatedHeartbeat {
     private static final Duration PULSE = Duration.ofSeconds(3);

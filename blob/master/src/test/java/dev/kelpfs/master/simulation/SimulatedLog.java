@@ -22,16 +22,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state log of a master with simulated Raft. Like the real one, it learns changes of leadership with a delay,
- * starts a term only after it has applied all earlier entries, and does not know the outcome of proposals that were
- * pending when it lost leadership.
+ * A master's state log, backed by simulated Raft. Like the real log, it learns of leadership changes with a delay,
+ * starts a term only after applying all earlier entries, and does not know the outcome of proposals that were pending
+ * when it lost leadership.
  */
 final class SimulatedLog implements StateLog {
     private static final int NOTICED_NANOS = 20_000_000;
     private static final int ENTRIES_BETWEEN_SNAPSHOTS = 15;
     /**
-     * One of this number of proposals is refused although this master is the leader, and one fails although it may be
-     * committed.
+     * Out of this many proposals, one is rejected even though this master is the leader, and one fails even though it
+     * may be committed.
      */
     private static final int FAILURES = 80;
 
@@ -95,7 +95,7 @@ final class SimulatedLog implements StateLog {
         return result;
     }
 
-    /** Refuses proposals for some time. */
+    /** Rejects proposals for the given time. */
     void refuseProposalsFor(Duration time) {
         busy = true;
         life.after(time, () -> busy = false);
@@ -130,13 +130,13 @@ final class SimulatedLog implements StateLog {
     @Override
     public void close() {}
 
-    /** Called after an election; the term starts when all earlier entries are applied. */
+    /** Called after winning an election; the term starts once all earlier entries are applied. */
     void elected(long term) {
         history.elected(life.machine, term);
         standingMayHaveChanged();
     }
 
-    /** Called when it has lost leadership; pending proposals may or may not be committed. */
+    /** Called after losing leadership; pending proposals may or may not be committed. */
     void deposed() {
         List<Proposal> lost = List.copyOf(open.values());
         open.clear();
@@ -144,7 +144,7 @@ final class SimulatedLog implements StateLog {
         standingMayHaveChanged();
     }
 
-    /** Everything up to {@code index} is committed. */
+    /** Applies all entries up to {@code index}, which are now committed. */
     void committed(int index) {
         while (appliedIndex < index) {
             appliedIndex++;
@@ -171,7 +171,7 @@ final class SimulatedLog implements StateLog {
         }
     }
 
-    /** Reports changes of leadership with a delay. */
+    /** Reports any leadership change after a delay. */
     void standingMayHaveChanged() {
         if (noticing || current().equals(leadership)) return;
         noticing = true;

@@ -24,8 +24,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated process. It schedules its virtual threads and all threads that these start, so that a pause stops all of
- * them at once, like SIGSTOP, and a kill ends them without cleanup, like SIGKILL. It is also the clock of the process.
+ * A simulated process. It schedules its virtual threads and every thread they start, so a pause stops them all
+ * together, like SIGSTOP, and a kill ends them without cleanup, like SIGKILL. It also serves as the process's clock.
  */
 final class SimulatedProcess implements Executor, Ticker, InstantSource {
     private static final Instant EPOCH = Instant.ofEpochSecond(1_800_000_000L);
@@ -47,7 +47,7 @@ final class SimulatedProcess implements Executor, Ticker, InstantSource {
         this.history = history;
     }
 
-    /** The JDK has no public API for the scheduler of virtual threads; its own tests use this method. */
+    /** The JDK has no public API for setting a virtual thread's scheduler; its own tests use this method. */
     private static MethodHandle newThread() {
         try {
             Method method = Class.forName("java.lang.ThreadBuilders")
@@ -59,7 +59,7 @@ final class SimulatedProcess implements Executor, Ticker, InstantSource {
         }
     }
 
-    /** Runs a task on a thread of its own. */
+    /** Runs a task on a new thread. */
     void start(Runnable task) {
         if (dead) return;
         try {
@@ -78,12 +78,12 @@ final class SimulatedProcess implements Executor, Ticker, InstantSource {
         }
     }
 
-    /** Runs a task on a thread of its own after a time of this process' clock. */
+    /** Runs a task on a new thread after a delay, measured on this process's clock. */
     VirtualTime.Timer after(Duration delay, Runnable task) {
         return time.after((long) (delay.toNanos() / machine.rate), () -> start(task));
     }
 
-    /** Called by virtual threads of this process that can go on. */
+    /** Called when one of this process's virtual threads becomes runnable. */
     @Override
     public void execute(Runnable continuation) {
         if (!dead) time.ready(this, continuation);
@@ -96,7 +96,11 @@ final class SimulatedProcess implements Executor, Ticker, InstantSource {
         else continuation.run();
     }
 
-    /** Pauses the process after some more steps of its threads. @param steps number of these steps */
+    /**
+     * Pauses the process after its threads have run some more steps.
+     *
+     * @param steps the number of steps to run first
+     */
     void pauseAfter(int steps) {
         stepsUntilPause = steps;
         if (steps == 0) paused = true;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * One simulation: a cluster starts, works while faults are injected, and must recover after the last one. The same seed
- * gives the same run.
+ * A single simulation run: a cluster starts, serves requests while faults are injected, and must recover after the last
+ * fault. The same seed produces the same run.
  */
 final class Simulation {
     private static final Duration CALM = Duration.ofSeconds(3);
@@ -17,11 +17,11 @@ final class Simulation {
     private static final int MORE_TROUBLE_MILLIS = 10_000;
     private static final int MAX_DISTURBED = 5;
     private static final double DRIFT = 0.01;
-    /** Offset of the volume ids of a foreign server, larger than the number of volumes being created. */
+    /** Volume id offset for a foreign server; larger than the number of volumes being created. */
     private static final int AHEAD = 100;
     private static final long BROUGHT_KEYS_STEP = 100_000_000L;
 
-    /** Shared by all parts of a simulation. */
+    /** State shared by all parts of a simulation. */
     record World(VirtualTime time, Network network, InvariantChecker history, Cluster cluster, StoredFiles files) {}
 
     /**
@@ -71,7 +71,9 @@ final class Simulation {
         return machine;
     }
 
-    /** Adds a server of another cluster, with higher volume ids and keys than this cluster has assigned. */
+    /**
+     * Adds a server from another cluster, whose volume ids and keys are higher than any that this cluster has assigned.
+     */
     private void joinWithVolumes(List<Machine> masters) {
         VolumeMachine server = new VolumeMachine(machine("v9", 8080), "r1", true, masters, world, seed.derive(309));
         long highest = world.cluster().masters.stream().mapToLong(MasterMachine::highestVolumeId).max().orElse(0);
@@ -86,9 +88,9 @@ final class Simulation {
     }
 
     /**
-     * Runs to the end.
+     * Runs a simulation to completion.
      *
-     * @throws BrokenInvariantException if an invariant is broken
+     * @throws InvariantViolationException if an invariant is violated
      */
     static Outcome run(Seed seed) {
         for (int tries = 1; ; tries++) {

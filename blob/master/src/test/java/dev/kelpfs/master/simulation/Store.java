@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The disk of a volume server: volumes and the keys in them. Survives crashes. */
+/** A volume server's disk: its volumes and their keys. Survives crashes. */
 final class Store {
     private static final long HIGHEST_SIZE = 60L << 20;
 
@@ -54,7 +54,7 @@ final class Store {
         return lost.contains(volume);
     }
 
-    /** @return false if it does not have the volume, or holds the key already */
+    /** Writes a key; returns false if the volume is missing or already contains the key. */
     boolean write(int volume, long key, long bytes) {
         Volume known = volumes.get(volume);
         if (known == null || !known.keys.add(key)) return false;

@@ -24,10 +24,14 @@ final class StoredFiles {
     private static final long GROWTH_NANOS = TimeUnit.SECONDS.toNanos(12);
     private static final long NEW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** @param servers servers with its replicas */
+    /**
+     * An acknowledged file.
+     *
+     * @param servers the servers that hold its replicas
+     */
     record File(int volume, long key, List<VolumeMachine> servers) {}
 
-    /** Volumes of another cluster, and the keys in them up to the largest. */
+    /** Volumes imported from another cluster, and the largest key in them. */
     private record Brought(VolumeMachine server, int firstVolume, int lastVolume, long largestKey) {}
 
     private record Made(AllocateVolumeRequest request, Set<VolumeMachine> servers) {}
@@ -38,10 +42,10 @@ final class StoredFiles {
     private final List<File> acknowledged = new ArrayList<>();
     private final Map<Integer, Made> made = new HashMap<>();
     private @Nullable Brought brought;
-    /** When a leader first knew these volumes; 0 for never. */
+    /** Time at which a leader first knew about the imported volumes; 0 if none has yet. */
     private long broughtSinceNanos;
     private long highestReserved;
-    /** Volumes with acknowledged files, and the time of the first one. */
+    /** Maps each volume with acknowledged files to the time of its first one. */
     private final Map<Integer, Long> written = new HashMap<>();
 
     StoredFiles(VirtualTime time, InvariantChecker history, Cluster cluster) {
@@ -68,12 +72,12 @@ final class StoredFiles {
         }
     }
 
-    /** Called when keys up to this one were reserved. */
+    /** Called when keys up to the given one have been reserved. */
     void reserved(long key) {
         highestReserved = Math.max(highestReserved, key);
     }
 
-    /** Called for changes of the registry. */
+    /** Called for each registry change. */
     void registered(ChangeRegistry change) {
         Brought foreign = brought;
         boolean isNew = foreign != null
@@ -106,7 +110,7 @@ final class StoredFiles {
         history.isBroken("new keys are above imported ones", leader + " allocates " + firstKey + " in volume " + volume + ", but " + known.server + " imported " + known.largestKey);
     }
 
-    /** Called when all replicas of a file were acknowledged. */
+    /** Called when all replicas have acknowledged a file. */
     void acknowledged(FileId id, List<VolumeMachine> servers) {
         acknowledged.add(new File(id.volume().bits(), id.key().bits(), servers));
         written.putIfAbsent(id.volume().bits(), time.nanos());
@@ -124,7 +128,7 @@ final class StoredFiles {
         return acknowledged;
     }
 
-    /** All volumes that ever existed. */
+    /** Returns all volumes that have ever existed. */
     Set<Integer> volumes() {
         Set<Integer> volumes = new TreeSet<>(made.keySet());
         volumes.addAll(written.keySet());
@@ -133,24 +137,29 @@ final class StoredFiles {
     }
 
     /**
-     * The servers that a master must return for a volume with files: its registry lists them as up, and neither they
-     * nor the master had faults recently. At the end, the registry itself is checked.
+     * Returns the servers that a master must report for a non-empty volume: those that its registry lists as up,
+     * provided that neither they nor the master had a recent fault. The registry itself is checked at the end of the
+     * run.
      */
     Set<VolumeMachine> certain(Machine master, int volume) {
         Set<VolumeMachine> certain = new HashSet<>();
         Long since = written.get(volume);
         boolean isNew = since == null || time.nanos() - since < NEW_NANOS;
-        // A follower may know one copy of a new volume some milliseconds before the other.
+        // A follower may learn about one replica of a new volume a few milliseconds before the other.
         if (isNew || !cluster.isUndisturbed(master)) return certain;
-        // Servers of SeaweedFS take longer to reconnect to a new leader.
+        // SeaweedFS servers take longer to reconnect to a new leader.
         cluster.holdersOf(volume).stream().filter(server -> server.isKelp && cluster.isUndisturbed(server.machine))
                 .filter(server -> cluster.isRegistered(master, server, volume)).forEach(certain::add);
         return certain;
     }
 
-    /** @param certain the servers that the master must have returned */
+    /**
+     * Checks the result of a lookup.
+     *
+     * @param required the servers that the master must have returned
+     */
     void lookedUp(Machine master, int volume, VolumeIdLocation entry, Set<VolumeMachine> certain) {
-        // Also while its servers are down: the registry must keep their volumes.
+        // This holds even while its servers are down: the registry must retain their volumes.
         if (written.containsKey(volume) && entry.getError().contains("not found")) {
             history.isBroken("a non-empty volume is never \"not found\"", master + " returned \"" + entry.getError() + "\"");
         }
@@ -167,7 +176,7 @@ final class StoredFiles {
         }
     }
 
-    /** Called for the result of a read. */
+    /** Checks the result of a read. */
     void read(File file, VolumeMachine server, boolean found) {
         if (!found) history.isBroken("acknowledged files can be read back", server + " does not have " + file);
     }

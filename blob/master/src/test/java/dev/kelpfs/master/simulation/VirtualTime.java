@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clock and scheduler of a simulation. All ready tasks run one after another on one thread; then the time jumps to
- * the next timer. For the thread that created it.
+ * The simulation's clock and scheduler. Ready tasks run sequentially on one thread; time then jumps to the next timer.
+ * Confined to the thread that created it.
  */
 final class VirtualTime {
     private record Ready(SimulatedProcess life, Runnable continuation) {}
@@ -42,7 +42,9 @@ final class VirtualTime {
 
     private final PriorityQueue<Timer> timers = new PriorityQueue<>();
     private final Queue<Ready> ready = new ConcurrentLinkedQueue<>();
-    /** Threads are numbered when they first run. A virtual thread always hands its scheduler the same continuation. */
+    /**
+     * Threads are numbered when they first run. A virtual thread always passes the same continuation to its scheduler.
+     */
     private final Map<Runnable, Integer> threadNumbers = new IdentityHashMap<>();
     private final SplittableRandom order;
     private long nanos;
@@ -56,17 +58,20 @@ final class VirtualTime {
         this.order = seed.random();
     }
 
-    /** Nanoseconds since the simulation began. */
+    /** Returns the nanoseconds elapsed since the simulation started. */
     long nanos() {
         return nanos;
     }
 
-    /** Number of steps so far. */
+    /** Returns the number of steps so far. */
     long steps() {
         return steps;
     }
 
-    /** Hash of which thread was taken at which step. It differs also if another order of threads had no visible effect. */
+    /**
+     * Returns a hash of which thread ran at which step. It changes even if a different thread order had no visible
+     * effect.
+     */
     long schedule() {
         return schedule;
     }
@@ -77,7 +82,7 @@ final class VirtualTime {
         return timer;
     }
 
-    /** Schedules a thread of {@code life} that can continue. */
+    /** Schedules a runnable thread of {@code process}. */
     void ready(SimulatedProcess life, Runnable continuation) {
         Thread waker = Thread.currentThread();
         if (!waker.isVirtual() && waker != driver) disturbed = true;
@@ -85,8 +90,8 @@ final class VirtualTime {
     }
 
     /**
-     * True if a thread outside of the simulation, such as a JDK thread, has woken a simulated one after sharing a lock.
-     * The run is not reproducible then.
+     * Returns whether a thread outside the simulation, such as a JDK thread, has woken a simulated thread through a
+     * shared lock. If so, the run is not reproducible.
      */
     boolean wasDisturbed() {
         return disturbed;
@@ -95,7 +100,7 @@ final class VirtualTime {
     /**
      * Runs the simulation until the given time.
      *
-     * @param afterEach called after every event; false ends the simulation
+     * @param afterEach called after every event; returning false ends the simulation
      */
     void runUntil(long end, BooleanSupplier afterEach) {
         while (true) {
@@ -118,7 +123,7 @@ final class VirtualTime {
         while (next != null) {
             steps++;
             schedule = schedule * 31 + threadNumbers.computeIfAbsent(next.continuation, unused -> threadNumbers.size());
-            // The order of ready threads is random, as in reality.
+            // Ready threads run in random order, as they would in reality.
             if (!ready.isEmpty() && order.nextInt(4) == 0) ready.add(next);
             else next.life.goOn(next.continuation);
             next = ready.poll();

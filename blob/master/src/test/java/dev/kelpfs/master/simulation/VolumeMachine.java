@@ -22,7 +22,7 @@ final class VolumeMachine {
     final Machine machine;
     final Store store = new Store();
     final String rack;
-    /** Whether it behaves like a server of Kelp or of SeaweedFS. */
+    /** True if it behaves like a Kelp server, false if like a SeaweedFS server. */
     final boolean isKelp;
 
     private final Simulation.World world;
@@ -52,7 +52,7 @@ final class VolumeMachine {
         });
     }
 
-    /** Deregisters, and ends a moment later. */
+    /** Deregisters from the master; the process exits shortly afterwards. */
     void stop() {
         SimulatedProcess life = machine.life;
         SimulatedHeartbeat known = heartbeat;
@@ -71,7 +71,7 @@ final class VolumeMachine {
         store.lose(volume);
     }
 
-    /** Breaks all its connections, including the heartbeat stream. */
+    /** Breaks all of the server's connections, including the heartbeat stream. */
     void cutConnections() {
         SimulatedProcess life = machine.life;
         if (life == null) return;

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A topology with a manual clock and a registry that changes when {@link #register} is called. */
+/** A topology with a manual clock and a registry that is updated only by {@link #register}. */
 final class Cluster implements LiveTopology.Listener {
     static final long LIMIT = 1000 << 20;
 
@@ -62,12 +62,12 @@ final class Cluster implements LiveTopology.Listener {
         return registry.getOrDefault(nodeId, unknown(nodeId)).replicas().keySet();
     }
 
-    /** The volumes that a server had and does not report any more. */
+    /** Returns the volumes that a server used to have but no longer reports. */
     Set<Integer> missing(String nodeId) {
         return registry.getOrDefault(nodeId, unknown(nodeId)).missing().keySet();
     }
 
-    /** The registered shards of a volume on a server, as a bit mask. */
+    /** Returns the registered shards of a volume on a server as a bit mask. */
     int registeredShards(String nodeId, int volumeId) {
         return registry.getOrDefault(nodeId, unknown(nodeId)).shards()
                 .getOrDefault(volumeId, RegisteredShards.getDefaultInstance()).getShardBits();

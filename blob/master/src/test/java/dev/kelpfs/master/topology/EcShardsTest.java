@@ -10,7 +10,7 @@ import dev.kelpfs.wire.master.VolumeEcShardInformationMessage;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** EC shards in heartbeats and in the registry. */
+/** Tests EC shards in heartbeats and in the registry. */
 class EcShardsTest {
     private static final Heartbeat.Builder REGULAR_HEARTBEAT = Heartbeat.newBuilder()
             .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10));
@@ -71,7 +71,7 @@ class EcShardsTest {
         assertThat(cluster.nodesToCompare).isEmpty();
     }
 
-    /** An invalid collection name must not stop the heartbeats of other volumes. */
+    /** An invalid collection name must not block the heartbeats for other volumes. */
     @Test
     void shardsWithAnInvalidCollectionNameAreIgnored() {
         HeartbeatSession stream = connected("a");

@@ -52,7 +52,7 @@ class HeartbeatProcessorTest {
                 .isEqualTo(new HeartbeatOutcome.Ignored());
     }
 
-    /** The topology keeps reports in a smaller form. */
+    /** The topology stores reports in a more compact form. */
     @Test
     void everyFieldOfAReportIsKept() {
         send(stream, heartbeat("a", 80, volume(1, "000", 5)));
@@ -190,7 +190,7 @@ class HeartbeatProcessorTest {
         assertThat(cluster.registered("a")).containsExactly(2);
     }
 
-    /** As after a restart without one of its disks. What nobody deleted may come back. */
+    /** For example, after a restart with a disk missing. A volume that was never deleted may come back. */
     @Test
     void volumesAreMissedUntilTheyAreDeletedOrBack() {
         send(stream, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "000", 10), volume(3, "000", 10)));
@@ -228,7 +228,10 @@ class HeartbeatProcessorTest {
         assertThat(cluster.missing("a")).isEmpty();
     }
 
-    /** As after the loss of the file that says how many copies there are. One server's word is too little to delete the surplus. */
+    /**
+     * For example, after losing the file that stores the replication setting. One server's report is not enough to
+     * justify deleting surplus replicas.
+     */
     @Test
     void aServerThatComesBackWithFewerCopiesIsDoubted() {
         send(stream, heartbeat("a", 8080, volume(1, "001", 10), volume(2, "001", 10)));
@@ -262,7 +265,7 @@ class HeartbeatProcessorTest {
         assertThat(cluster.missing("a")).isEmpty();
     }
 
-    /** Servers of Kelp say which volumes have files there and are not served, as after an unmount by hand. */
+    /** Kelp servers report volumes whose files are present but not served, for example after a manual unmount. */
     @Test
     void anUnmountedVolumeIsNotDeleted() {
         HeartbeatSession kelp = new HeartbeatSession(reason -> { }, true);

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** Repairs look at some of the volumes only, and plan the same as with all. */
+/** Verifies that repair planning yields the same plan from the repairable subset as from all volumes. */
 class RepairableVolumesTest {
     private static final int ROUNDS = 5;
     private static final int STEPS = 60;
@@ -41,7 +41,7 @@ class RepairableVolumesTest {
             if (stream != null && random.nextInt(3) == 0) {
                 cluster.topology.streamEnded(stream);
             } else {
-                // A server that connects again may be in another rack.
+                // A reconnecting server may be in a different rack.
                 HeartbeatSession next = stream == null || random.nextInt(5) == 0 ? cluster.stream("s" + server) : stream;
                 streams.put(server, next);
                 cluster.topology.processHeartbeat(next, Cluster.heartbeat("s" + server, 8000 + server, volumes(random))
@@ -60,7 +60,7 @@ class RepairableVolumesTest {
         Map<Integer, VolumeInformationMessage> volumes = new TreeMap<>();
         for (int id = 1; id <= VOLUMES; id++) {
             if (random.nextInt(3) > 0) continue;
-            // Now and then a copy that contradicts the others.
+            // Occasionally add a replica that conflicts with the others.
             String replication = REPLICATIONS.get((id + (random.nextInt(20) == 0 ? 1 : 0)) % REPLICATIONS.size());
             volumes.put(id, Cluster.volume(id, replication, 10));
         }

@@ -37,7 +37,10 @@ class VolumeLocatorTest {
                 .contains("7 is stored on a", "log"));
     }
 
-    /** The server connected between the check of the topology and that of the registry, and seems to run without its volume. */
+    /**
+     * The server connected between the topology check and the registry check, so it appears to be running without its
+     * volume.
+     */
     @Test
     void aVolumeThatAppearsDuringALookupIsFound() {
         for (Holders seen : List.of(Holders.NONE, new Holders(List.of(), List.of(), List.of("a")))) {

@@ -117,13 +117,13 @@ class WritabilityTest {
         }
         assertThat(cluster.writable("000")).containsExactly("1");
         assertThat(cluster.topology.pendingBytes(new VolumeId(1))).isZero();
-        // Again, after it had none for a while.
+        // Repeat, now that the volume has had no pending bytes for a while.
         cluster.topology.writable(Cluster.key("000")).volumes().getFirst().addPending(1, Cluster.LIMIT);
         cluster.topology.tick();
         assertThat(cluster.writable("000")).isEmpty();
     }
 
-    /** What a server sends every five seconds while none of its volumes changes. */
+    /** Returns the heartbeat that a server sends every five seconds while its volumes are unchanged. */
     private static Heartbeat.Builder withoutChanges() {
         return heartbeat("a", 1).clearHasNoVolumes();
     }

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Volumes come and go one at a time, while others pick. */
+/** Tests picking while volumes are added and removed one at a time. */
 class WritableVolumesTest {
     private static final PlacementConstraints ANYWHERE = PlacementConstraints.anywhere(ReplicaPlacement.SINGLE);
     private static final WritableVolume.Shared SHARED = new WritableVolume.Shared(1 << 30, 1 << 29, new PendingVolumes());
@@ -29,7 +29,7 @@ class WritableVolumesTest {
         SplittableRandom random = new SplittableRandom(7);
         List<WritableVolume> expected = new ArrayList<>();
         for (int id = 1; id <= 20_000; id++) {
-            // Grows, shrinks to nothing, and so on.
+            // Alternates between growing and shrinking to empty.
             boolean grows = id / 2_000 % 2 == 0;
             if (expected.isEmpty() || random.nextInt(100) < (grows ? 80 : 20)) {
                 WritableVolume added = volume(id, NodeLiveness.values()[random.nextInt(3)]);
@@ -59,7 +59,10 @@ class WritableVolumesTest {
         assertThat(volumes.pick(ANYWHERE, random::nextInt)).isEmpty();
     }
 
-    /** A volume whose servers change is replaced. Who found none in between had another one made. */
+    /**
+     * A volume is replaced when its servers change. A caller that found none during the swap would trigger needless
+     * volume growth.
+     */
     @Test
     void whoPicksWhileAVolumeIsReplacedFindsOne() {
         WritableVolume first = volume(1, NodeLiveness.CONFIRMED);

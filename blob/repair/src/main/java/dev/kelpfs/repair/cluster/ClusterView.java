@@ -31,11 +31,11 @@ public record ClusterView(List<StorageServer> servers, List<ReplicatedVolume> vo
     private record Found(VolumeInformationMessage info, VolumeReplica replica) {}
 
     /**
-     * Reads the response of a master.
+     * Builds a view from a master's topology.
      *
-     * @param coded volumes with enough shards to be read. A replica on a server that was down while its volume was encoded is older than
-     *     the shards and must not be copied
-     * @throws IllegalArgumentException if the address of a server is invalid
+     * @param erasureCoded volumes with enough shards to be readable, which are omitted: a replica on a server that was
+     *     down during encoding is older than the shards and must not be copied
+     * @throws IllegalArgumentException if a server address is invalid
      */
     public static ClusterView of(TopologyInfo topology, Set<VolumeId> coded) {
         List<StorageServer> servers = new ArrayList<>();
@@ -55,12 +55,12 @@ public record ClusterView(List<StorageServer> servers, List<ReplicatedVolume> vo
         return new ClusterView(servers, volumes.values().stream().map(ClusterView::volume).toList());
     }
 
-    /** Finds a volume; empty if no connected server has it. */
+    /** Returns a volume, or empty if no connected server has it. */
     public Optional<ReplicatedVolume> volume(VolumeId id) {
         return volumes.stream().filter(volume -> volume.id().equals(id)).findFirst();
     }
 
-    /** The same volumes, but without some servers as targets for copies. */
+    /** Returns a view with the same volumes but without the given servers as copy targets. */
     public ClusterView withoutTargets(Set<ServerAddress> excluded) {
         return new ClusterView(servers.stream().filter(server -> !excluded.contains(server.address())).toList(), volumes);
     }

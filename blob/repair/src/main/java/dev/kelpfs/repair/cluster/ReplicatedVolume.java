@@ -7,10 +7,10 @@ import dev.kelpfs.core.VolumeId;
 import java.util.List;
 
 /**
- * A volume with all its known replicas, at least one.
+ * A volume and all its known replicas, of which there is at least one.
  *
- * @param contradiction why the replicas are inconsistent, for example because they are of different collections; empty
- *     if they are not. Such volumes are left to an administrator
+ * @param conflict why the replicas are inconsistent, for example because their collections differ; empty if they are
+ *     consistent. Such volumes are left to an administrator
  */
 public record ReplicatedVolume(
         VolumeId id, CollectionName collection, ReplicaPlacement placement, Ttl ttl, List<VolumeReplica> replicas, String contradiction) {

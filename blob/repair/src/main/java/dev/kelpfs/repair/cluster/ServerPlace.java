@@ -1,8 +1,11 @@
 package dev.kelpfs.repair.cluster;
 
-/** A volume server as the rules of replication see it: two copies of a volume must not be in the same place. */
+/**
+ * A volume server's position in the topology, as seen by the placement rules. Two replicas of a volume must not share a
+ * position.
+ */
 public interface ServerPlace {
-    /** Unique id of the server. */
+    /** Returns the server's unique id. */
     String id();
 
     String dataCenter();

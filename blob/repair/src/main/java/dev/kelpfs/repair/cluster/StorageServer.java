@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * A volume server and its free slots.
  *
- * @param id id at the master, usually {@code host:port}
+ * @param id the server's id on the master, usually {@code host:port}
  * @param slots slots by disk type
  */
 public record StorageServer(String id, ServerAddress address, String dataCenter, String rack, Map<DiskType, Slots> slots)
@@ -26,7 +26,11 @@ public record StorageServer(String id, ServerAddress address, String dataCenter,
         }
     }
 
-    /** The address of a server as the master describes it. @throws IllegalArgumentException if it cannot be parsed */
+    /**
+     * Parses a server's address from the master's description of it.
+     *
+     * @throws IllegalArgumentException if it cannot be parsed
+     */
     public static ServerAddress address(DataNodeInfo node) {
         return ServerAddress.parse(node.getAddress().isEmpty() ? node.getId() : node.getAddress(), node.getGrpcPort());
     }
@@ -35,12 +39,12 @@ public record StorageServer(String id, ServerAddress address, String dataCenter,
         return slots.getOrDefault(type, Slots.NONE);
     }
 
-    /** The host name, because servers on one machine fail together. */
+    /** Returns the host name. Servers on the same host fail together. */
     public String host() {
         return address.host();
     }
 
-    /** For messages. */
+    /** Returns the id, for use in messages. */
     @Override
     public String toString() {
         return id;

@@ -5,10 +5,10 @@ import dev.kelpfs.core.DiskType;
 /**
  * One replica of a volume.
  *
- * @param bytes length of its data file
- * @param files files stored since the last vacuum, including deleted ones
- * @param deleted number of these that were deleted or overwritten
- * @param revision number of vacuums
+ * @param bytes size of its data file
+ * @param files number of files stored since the last vacuum, including deleted ones
+ * @param deleted how many of those were deleted or overwritten
+ * @param revision number of vacuums so far
  * @param modifiedEpochSeconds time of the last write
  * @param tiered whether its data is in a remote tier
  */

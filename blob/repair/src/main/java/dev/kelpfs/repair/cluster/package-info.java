@@ -1,5 +1,5 @@
 /**
- * The state of the cluster for planning, built from the topology of a master. Start at
+ * The cluster state used for planning, built from a master's topology. Start at
  * {@link dev.kelpfs.repair.cluster.ClusterView}.
  */
 @NullMarked

@@ -29,21 +29,20 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The gRPC calls to volume servers for one volume, plain or erasure-coded. Each call blocks until it is done. Shards are given as bit
- * masks.
+ * Blocking gRPC calls to volume servers for one regular or erasure-coded volume. Shard sets are passed as bit masks.
  *
- * <p>Calls that unmount or delete something confirm the admin lock first. The step before may have taken hours, and another
- * administrator who got the lock meanwhile may have deleted the other copy.
+ * <p>Calls that unmount or delete data first confirm the admin lock. The previous step may have taken hours, and
+ * another administrator who acquired the lock in the meantime may have deleted the other copy.
  */
 record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
-    /** The ids that a shard can have, whatever the ratio. */
+    /** Mask of all possible shard ids, for any ratio. */
     static final int ANY_SHARD = -1;
 
     private VolumeServers servers() {
         return new VolumeServers(context.channels());
     }
 
-    /** A call that moves or makes much data, and can be broken off. */
+    /** Runs a cancellable call that transfers or generates a lot of data. */
     private <A> A askLong(String what, ServerAddress server, Function<VolumeServerBlockingStub, A> call) throws StepFailedException {
         return context.cancellation().during(() -> servers().ask(what, server, VolumeServers.LONG, call));
     }
@@ -59,7 +58,7 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
                 VolumeMarkReadonlyRequest.newBuilder().setVolumeId(id.bits()).setPersist(true).build()));
     }
 
-    /** Makes a volume read-only, except for deletions. */
+    /** Makes a volume read-only while still allowing deletions. */
     void markDeletable(ServerAddress server) throws StepFailedException {
         servers().ask("mark volume " + id + " read-only", server, VolumeServers.SHORT, stub -> stub.volumeMarkReadonly(
                 VolumeMarkReadonlyRequest.newBuilder().setVolumeId(id.bits()).setPersist(true).setCanDelete(true).build()));
@@ -70,7 +69,7 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
                 VolumeMarkWritableRequest.newBuilder().setVolumeId(id.bits()).build()));
     }
 
-    /** Creates all shards of a plain volume on its server. */
+    /** Generates all shards of a regular volume on its server. */
     void encode(ServerAddress server, ShardRatio ratio) throws StepFailedException {
         if (!ratio.equals(ShardRatio.DEFAULT)) {
             context.cancellation().during(() -> {
@@ -83,14 +82,14 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
                 VolumeEcShardsGenerateRequest.newBuilder().setVolumeId(id.bits()).setCollection(collection.text()).build()));
     }
 
-    /** Copies shards, with their index and the other files of the volume, from one server to another. */
+    /** Copies shards from one server to another, along with the index and the volume's other files. */
     void copy(ServerAddress from, ServerAddress to, int shards) throws StepFailedException {
         askLong("copy shards " + numbers(shards) + " of volume " + id + " from " + from, to,
                 stub -> stub.volumeEcShardsCopy(copying(from).addAllShardIds(numbers(shards)).setCopyEcxFile(true).setCopyEcjFile(true)
                         .setCopyVifFile(true).setCopyEcsumFile(true).build()));
     }
 
-    /** Copies the list of deletions from one server to another, which adds them to its own. */
+    /** Copies the deletion journal to another server, which merges it into its own. */
     void copyJournal(ServerAddress from, ServerAddress to) throws StepFailedException {
         servers().ask("copy the deletion journal of volume " + id + " from " + from, to, VolumeServers.SHORT,
                 stub -> stub.volumeEcShardsCopy(copying(from).setCopyEcjFile(true).build()));
@@ -109,15 +108,19 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
     }
 
     /**
-     * Has a server mount shards that it cannot serve because their index is lost; it fetches that from another server.
+     * Mounts shards that a server cannot serve because their index is lost, fetching the index from another server.
      *
-     * @return all shards of the volume that it serves now; none also if it has none, or does not answer
+     * @return the volume's shards that the server now serves; 0 if it has none or does not respond
      */
     int mountWithoutIndex(ServerAddress server) {
         return mountWhatIsThere(server, VolumeEcShardsMountRequest.newBuilder().setRecoverMissingIndex(true));
     }
 
-    /** Has a server mount all shards that it has. @return all shards of the volume that it serves now */
+    /**
+     * Mounts all shards that a server has.
+     *
+     * @return the volume's shards that the server now serves
+     */
     int mountAll(ServerAddress server) {
         return mountWhatIsThere(server, VolumeEcShardsMountRequest.newBuilder().addAllShardIds(numbers(ANY_SHARD)));
     }
@@ -127,7 +130,7 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
         try {
             servers().ask("mount shards of volume " + id, server, VolumeServers.SHORT, stub -> stub.volumeEcShardsMount(request.build()));
         } catch (StepFailedException notAll) {
-            // Shards that it does not have are an error; the others are mounted.
+            // The server reports an error for shards it lacks, but still mounts the rest.
             if (notAll.isUnreachable()) return 0;
         }
         try {
@@ -137,7 +140,7 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
         }
     }
 
-    /** The shards that a server says it serves, those without any data left out. */
+    /** Returns the shards that a server reports serving, excluding empty ones. */
     int mounted(ServerAddress server) throws StepFailedException {
         int bits = 0;
         VolumeEcShardsInfoRequest request = VolumeEcShardsInfoRequest.newBuilder().setVolumeId(id.bits()).build();
@@ -156,7 +159,7 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
                         .setVolumeId(id.bits()).addAllShardIds(numbers(shards)).build()));
     }
 
-    /** Unmounts shards and removes their files. */
+    /** Unmounts shards and deletes their files. */
     void deleteShards(ServerAddress server, int shards) throws StepFailedException {
         unmountShards(server, shards);
         servers().ask("delete shards " + numbers(shards) + " of volume " + id, server, VolumeServers.SHORT,
@@ -164,7 +167,7 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
                         .setVolumeId(id.bits()).setCollection(collection.text()).addAllShardIds(numbers(shards)).build()));
     }
 
-    /** Removes all shards that were made before some time. */
+    /** Deletes all shards encoded before the given time. */
     void deleteOlderShards(ServerAddress server, long encodeEpochNanos) throws StepFailedException {
         context.requireLock();
         servers().ask("delete the stale shards of volume " + id, server, VolumeServers.SHORT, stub -> stub.volumeEcShardsDelete(
@@ -172,16 +175,17 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
                         .setFullTeardown(true).setEncodeTsNs(encodeEpochNanos).build()));
     }
 
-    /** Rebuilds on a server the shards that it lacks, of those it has. */
+    /** Rebuilds the shards that a server lacks from those it has. */
     void rebuild(ServerAddress server) throws StepFailedException {
         askLong("rebuild shards of volume " + id, server, stub -> stub.volumeEcShardsRebuild(
                 VolumeEcShardsRebuildRequest.newBuilder().setVolumeId(id.bits()).setCollection(collection.text()).build()));
     }
 
     /**
-     * Creates a plain volume from shards, which must all be on this server, and mounts it; it takes deletions, but no new files.
+     * Creates and mounts a regular volume from shards, which must all be on this server. The volume accepts deletions
+     * but no new files.
      *
-     * @return false if all files were deleted, and so nothing was created
+     * @return false if all files had been deleted, so no volume was created
      */
     boolean decode(ServerAddress server) throws StepFailedException {
         VolumeEcShardsToVolumeRequest request =
@@ -198,7 +202,7 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
         return true;
     }
 
-    /** Reads every file from the shards, wherever they are. */
+    /** Reads every file from the shards, wherever they are stored. */
     ScrubEcVolumeResponse readAll(ServerAddress server) throws StepFailedException {
         return askLong("read all files in the shards of volume " + id, server, stub -> stub.scrubEcVolume(
                 ScrubEcVolumeRequest.newBuilder().addVolumeIds(id.bits()).setMode(VolumeScrubMode.FULL).build()));

@@ -25,19 +25,23 @@ import java.util.stream.Collectors;
 /**
  * A snapshot of the cluster for erasure coding. Immutable.
  *
- * @param plain replicas of normal volumes by id; a volume may also have shards
- * @param coded erasure-coded volumes by id
+ * @param plain replicas of regular volumes, by id; such a volume may also have shards
+ * @param ecVolumes erasure-coded volumes, by id
  */
 public record EcCluster(List<EcServer> servers, Map<VolumeId, List<PlainCopy>> plain, Map<VolumeId, VolumeShards> coded) {
-    /** A copy of a plain volume. */
+    /** A replica of a regular volume. */
     public record PlainCopy(ServerAddress server, VolumeInformationMessage volume) {}
 
     private record Found(ServerAddress server, VolumeEcShardInformationMessage info) {}
 
-    /** A free slot for a volume has room for so many shards. */
+    /** Number of shards that fit in one volume slot. */
     private static final int SHARDS_PER_SLOT = 10;
 
-    /** @throws IllegalArgumentException if the address of a server is invalid */
+    /**
+     * Builds a snapshot from a master's topology.
+     *
+     * @throws IllegalArgumentException if a server address is invalid
+     */
     public static EcCluster of(TopologyInfo topology, ShardRatios ratios) {
         List<EcServer> servers = new ArrayList<>();
         Map<VolumeId, List<PlainCopy>> plain = new TreeMap<>();
@@ -72,12 +76,15 @@ public record EcCluster(List<EcServer> servers, Map<VolumeId, List<PlainCopy>> p
         return new EcCluster(List.copyOf(servers), plain, coded);
     }
 
-    /** Volumes of which there are enough shards to read them. */
+    /** Returns the volumes that have enough shards to be read. */
     public Set<VolumeId> readable() {
         return coded.values().stream().filter(VolumeShards::isReadable).map(VolumeShards::id).collect(Collectors.toSet());
     }
 
-    /** Whether the shards of a volume were made after the last change of every plain copy, which then are out of date. */
+    /**
+     * Returns whether a volume was encoded after the last modification of every regular replica, making those replicas
+     * stale.
+     */
     public boolean areShardsNewer(VolumeId id) {
         VolumeShards volume = coded.get(id);
         return volume != null && plain.getOrDefault(id, List.of()).stream()
@@ -89,9 +96,9 @@ public record EcCluster(List<EcServer> servers, Map<VolumeId, List<PlainCopy>> p
         Map<ServerAddress, Integer> shards = new HashMap<>();
         Set<ServerAddress> outdated = new HashSet<>();
         for (Found some : found) {
-            // Zero: the server has not reported it yet, or does not support it.
+            // Zero means the server has not reported the timestamp yet or does not support it.
             boolean fits = some.info.getEncodeTsNs() == newest || some.info.getEncodeTsNs() == 0;
-            // A server reports a volume once for each disk with some of its shards.
+            // A server reports a volume once per disk that holds any of its shards.
             if (fits) shards.merge(some.server, some.info.getEcIndexBits(), (one, more) -> one | more);
             else outdated.add(some.server);
         }

@@ -10,13 +10,13 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * The dependencies of operations on erasure-coded volumes. Thread-safe if its parts are.
+ * Dependencies for operations on erasure-coded volumes. Thread-safe if its components are.
  *
- * @param master returns the current state of the cluster
- * @param mayGoOn false after the lock was lost; called between two steps
- * @param progress receives each completed step
- * @param bytesPerSecond most that a server receives of each copy of shards; 0 for the limit of that server
- * @param cancellation breaks off the copying, encoding and rebuilding
+ * @param master returns the current cluster state
+ * @param mayContinue false once the lock is lost; checked between steps
+ * @param progress receives a message for each completed step
+ * @param bytesPerSecond rate limit for each shard copy; 0 uses the receiving server's limit
+ * @param cancellation cancels copying, encoding and rebuilding
  */
 public record EcContext(
         RpcChannels channels, RandomGenerator random, Master master, BooleanSupplier mayGoOn, Pause pause, Consumer<String> progress,
@@ -26,18 +26,18 @@ public record EcContext(
     private static final int FIRST_PAUSE_MILLIS = 10;
     private static final int MAX_DOUBLINGS = 10;
 
-    /** One that nobody cancels, at the speed that servers allow. */
+    /** Creates a context without cancellation that uses the servers' own rate limits. */
     public EcContext(
             RpcChannels channels, RandomGenerator random, Master master, BooleanSupplier mayGoOn, Pause pause, Consumer<String> progress) {
         this(channels, random, master, mayGoOn, pause, progress, 0, new Cancellation());
     }
 
-    /** Returns the state of the cluster from the master. */
+    /** Fetches the cluster state from the master. */
     public interface Master {
         EcCluster cluster() throws StepFailedException;
     }
 
-    /** Waits. */
+    /** Sleeps for a given duration. */
     public interface Pause {
         void of(Duration time) throws InterruptedException;
     }
@@ -48,9 +48,10 @@ public record EcContext(
     }
 
     /**
-     * Waits until the master knows the new state. Clients find files through the master, so old copies must not be deleted before.
+     * Waits until the master reflects the new state. Clients locate files through the master, so old copies must not be
+     * deleted before then.
      *
-     * @param what for the message, as in "the master does not know ..."
+     * @param what completes the message "timed out waiting for the master to see ..."
      */
     EcCluster await(String what, Predicate<EcCluster> condition) throws StepFailedException, InterruptedException {
         for (int look = 0; look < LOOKS; look++) {

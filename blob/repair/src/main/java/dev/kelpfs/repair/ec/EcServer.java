@@ -5,16 +5,16 @@ import dev.kelpfs.core.ServerAddress;
 /**
  * A volume server that can hold shards.
  *
- * @param shards number of shards that it has
- * @param freeShards number of further shards that it has room for
+ * @param shards number of shards it holds
+ * @param freeShards number of additional shards it can hold
  */
 public record EcServer(ServerAddress address, String dataCenter, String rack, long shards, long freeShards) {
-    /** The fraction of its shard slots that is used. */
+    /** Returns the fraction of shard slots in use. */
     double usage() {
         return shards + freeShards == 0 ? 1 : (double) shards / (shards + freeShards);
     }
 
-    /** The rack with its data center, as racks of different ones may have the same name. */
+    /** Returns the rack qualified by its data center, since rack names are only unique within a data center. */
     String rackName() {
         return dataCenter + "/" + rack;
     }

@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Calls of the encoding service, which only volume servers of Kelp support. */
+/** Client for the encoding service, which only Kelp volume servers support. */
 record EncodingCalls(RpcChannels channels) {
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The volumes of which a server has shards; empty if it is a server of SeaweedFS. */
+    /** Returns the volumes that a server has shards of, or empty for a SeaweedFS server. */
     Optional<List<EncodedVolume>> list(ServerAddress server) throws StepFailedException {
         try {
             return Optional.of(stub(server, LIST_TIMEOUT).list(EncodingsRequest.getDefaultInstance()).getVolumesList());
@@ -33,7 +33,7 @@ record EncodingCalls(RpcChannels channels) {
         }
     }
 
-    /** Creates all shards of a plain volume on its server. */
+    /** Generates all shards of a regular volume on its server. */
     void encode(ServerAddress server, VolumeId volume, CollectionName collection, ShardRatio ratio) throws StepFailedException {
         try {
             new VolumeServers(channels).requireResponse(server);

@@ -15,16 +15,20 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The plan for encoding a volume. Pure.
+ * The plan for encoding a volume. Planning has no side effects.
  *
- * @param source the server that encodes its replica: the one with the most free space
- * @param moves of the shards to other servers
- * @param result the volume afterwards
- * @param before what the copies survive
- * @param after what the shards survive
+ * @param source the server that encodes its replica, chosen for having the most free space
+ * @param moves the shard moves to other servers
+ * @param result the resulting shard layout
+ * @param before the fault tolerance of the replicas
+ * @param after the fault tolerance of the shards
  */
 public record EncodingPlan(ServerAddress source, List<Move> moves, VolumeShards result, FaultTolerance before, FaultTolerance after) {
-    /** @param id a volume with copies in this cluster */
+    /**
+     * Plans the encoding of a volume.
+     *
+     * @param id a volume that has replicas in this cluster
+     */
     public static EncodingPlan of(EcCluster cluster, VolumeId id, ShardRatio ratio) {
         List<PlainCopy> copies = Objects.requireNonNull(cluster.plain().get(id));
         List<EcServer> holders = cluster.servers().stream()
@@ -39,7 +43,7 @@ public record EncodingPlan(ServerAddress source, List<Move> moves, VolumeShards 
         return new EncodingPlan(source, moves, result, before, FaultTolerance.ofShards(result, cluster.servers()));
     }
 
-    /** One line for administrators. */
+    /** Returns a one-line description for administrators. */
     @Override
     public String toString() {
         return result + ": " + result.ratio() + " shards on " + result.shards().size() + " servers, encoded on " + source + "; shards tolerate the loss of " + after + ", replicas the loss of " + before;

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Selects the volumes to erasure-code: those that are nearly full and were not changed for some time. Volumes with a
- * TTL or in remote storage are never selected. Pure.
+ * Selects volumes for erasure coding: those that are nearly full and have been idle for some time. Volumes with a TTL
+ * or in remote storage are never selected. Has no side effects.
  *
- * @param ratios by name of collection; empty for collections that stay as they are
- * @param fullPercent minimum size, in percent of the size limit
- * @param quietFor how long nothing was stored or deleted
+ * @param ratios shard ratio by collection name; empty for collections that are not encoded
+ * @param fullPercent minimum size, as a percentage of the size limit
+ * @param quietFor minimum time since the last write or deletion
  */
 public record EncodingPolicy(Function<String, Optional<ShardRatio>> ratios, double fullPercent, Duration quietFor) {
     private static final double PERCENT = 100;
@@ -26,9 +26,9 @@ public record EncodingPolicy(Function<String, Optional<ShardRatio>> ratios, doub
     }
 
     /**
-     * The ratio by which a volume is to be encoded; empty if it is to stay plain.
+     * Returns the ratio to encode a volume with, or empty if it should not be encoded.
      *
-     * @param sizeLimitBytes size limit of volumes
+     * @param sizeLimitBytes the volume size limit
      */
     public Optional<ShardRatio> ratio(List<PlainCopy> copies, long sizeLimitBytes, long nowEpochSeconds) {
         boolean isDue = copies.stream().map(PlainCopy::volume).allMatch(copy ->

@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** How many arbitrary servers, racks or data centers may fail at the same time without making a volume unreadable. Pure. */
+/**
+ * The number of arbitrary servers, racks or data centers that can fail simultaneously without making a volume
+ * unreadable. Immutable.
+ */
 public record FaultTolerance(int servers, int racks, int dataCenters) {
     /**
-     * For a replicated volume: one replica must remain.
+     * Computes the tolerance of a replicated volume, which needs one surviving replica.
      *
-     * @param placement of the volume; it is considered as well, as some replicas may be offline
+     * @param placement the volume's placement, also taken into account because some replicas may be offline
      */
     static FaultTolerance ofCopies(Collection<EcServer> holders, ReplicaPlacement placement) {
         return new FaultTolerance(
@@ -27,7 +30,9 @@ public record FaultTolerance(int servers, int racks, int dataCenters) {
         return (int) servers.stream().map(group).distinct().count();
     }
 
-    /** For an erasure-coded volume: as many shards must remain as it has data shards. */
+    /**
+     * Computes the tolerance of an erasure-coded volume, which needs as many surviving shards as it has data shards.
+     */
     static FaultTolerance ofShards(VolumeShards volume, Collection<EcServer> servers) {
         return new FaultTolerance(
                 survived(volume, servers, EcServer::toString), survived(volume, servers, EcServer::rackName),
@@ -49,12 +54,12 @@ public record FaultTolerance(int servers, int racks, int dataCenters) {
         return lost;
     }
 
-    /** Whether this tolerates at least the same failures as the other. */
+    /** Returns whether this tolerates at least the same failures as the other. */
     public boolean covers(FaultTolerance other) {
         return servers >= other.servers && racks >= other.racks && dataCenters >= other.dataCenters;
     }
 
-    /** Text to follow {@code survives the loss of ...}. */
+    /** Returns text that completes {@code tolerates the loss of ...}. */
     @Override
     public String toString() {
         List<String> parts = new ArrayList<>();

@@ -17,10 +17,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The encoding ratios that volume servers report. Each is cached, as it never changes. Safe for all threads. */
+/** Shard ratios as reported by volume servers. Ratios never change, so they are cached. Thread-safe. */
 public final class ReportedRatios implements ShardRatios {
     private static final Logger LOG = LoggerFactory.getLogger(ReportedRatios.class);
-    /** Maximum size of the cache; it is cleared when full. */
+    /** Maximum cache size; the cache is cleared when full. */
     private static final int MAX_CACHED = 1_000_000;
 
     private record Key(VolumeId volume, long encodeEpochNanos) {}
@@ -32,7 +32,7 @@ public final class ReportedRatios implements ShardRatios {
         this.calls = new EncodingCalls(channels);
     }
 
-    /** Blocks while it queries the servers, each at most once and for a few seconds. */
+    /** Blocks while querying the servers. Each is queried at most once, with a timeout of a few seconds. */
     @Override
     public Map<VolumeId, ShardRatio> of(Collection<Run> runs) {
         if (known.size() > MAX_CACHED) known.clear();
@@ -60,7 +60,7 @@ public final class ReportedRatios implements ShardRatios {
                 }
                 return;
             }
-            // Servers of SeaweedFS support only the default ratio.
+            // SeaweedFS servers support only the default ratio.
             for (Run run : runs) {
                 if (run.holders().contains(holder)) known.put(new Key(run.volume(), run.encodeEpochNanos()), ShardRatio.DEFAULT);
             }

@@ -16,9 +16,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Plans the placement of the shards of all volumes: each shard exists once, shards are spread so that a server, rack or
- * data center has as few of a volume as possible, and servers are about equally full. Each step assumes that the ones
- * before are done. Pure; used once.
+ * Plans shard placement across all volumes so that each shard exists once, each server, rack and data center holds as
+ * few shards of a volume as possible, and server usage is roughly even. Each step assumes that the previous ones are
+ * complete. Has no side effects; an instance is used once.
  */
 public final class ShardBalance {
     private final Map<ServerAddress, EcServer> servers = new LinkedHashMap<>();
@@ -26,17 +26,17 @@ public final class ShardBalance {
     private final Map<VolumeShards, VolumeShards> after = new HashMap<>();
 
     /**
-     * The steps for one volume, in this order.
+     * The steps for one volume, in execution order.
      *
-     * @param outdated servers whose shards of an earlier encoding are deleted
-     * @param surplus duplicate shards to delete, as bit mask by server
+     * @param outdated servers whose shards from an earlier encoding are deleted
+     * @param surplus duplicate shards to delete, as a bit mask per server
      */
     public record Steps(VolumeShards volume, List<ServerAddress> outdated, Map<ServerAddress, Integer> surplus, List<Move> moves) {
         boolean isEmpty() {
             return outdated.isEmpty() && surplus.isEmpty() && moves.isEmpty();
         }
 
-        /** All servers on which something changes. */
+        /** Returns all servers affected by these steps. */
         public Set<ServerAddress> servers() {
             Set<ServerAddress> servers = new HashSet<>(outdated);
             servers.addAll(surplus.keySet());
@@ -44,7 +44,7 @@ public final class ShardBalance {
             return servers;
         }
 
-        /** Describes the steps, one line for each. */
+        /** Describes the steps, one per line. */
         public List<String> describe() {
             List<String> lines = new ArrayList<>();
             outdated.forEach(server -> lines.add(volume + ": delete stale shards from " + server));
@@ -58,12 +58,16 @@ public final class ShardBalance {
         cluster.servers().forEach(server -> servers.put(server.address(), server));
     }
 
-    /** @return only volumes for which there is something to do */
+    /**
+     * Plans the rebalancing.
+     *
+     * @return steps for only those volumes that need changes
+     */
     public static List<Steps> plan(EcCluster cluster, Predicate<VolumeShards> wanted) {
         ShardBalance balance = new ShardBalance(cluster);
         cluster.coded().values().stream().filter(wanted).forEach(balance::spread);
         while (balance.moveToEmptierServer()) {
-            // Each move makes the fullest servers emptier, so this ends.
+            // Terminates because every move reduces the usage of the fullest servers.
         }
         return balance.steps.values().stream().filter(plan -> !plan.isEmpty()).toList();
     }
@@ -90,7 +94,7 @@ public final class ShardBalance {
         servers.computeIfPresent(move.to(), (_, server) -> server.with(1));
     }
 
-    /** Finds duplicate shards; the one on the server with the fewest shards of the volume is kept. */
+    /** Finds duplicate shards, keeping the copy on the server with the fewest shards of the volume. */
     private Map<ServerAddress, Integer> surplus(VolumeShards volume) {
         Map<ServerAddress, Integer> surplus = new LinkedHashMap<>();
         VolumeShards now = volume;
@@ -108,7 +112,7 @@ public final class ShardBalance {
         return surplus;
     }
 
-    /** Moves one shard from a full server to an emptier one, if some volume is spread as well afterwards. */
+    /** Moves one shard from a fuller server to an emptier one, provided that its volume's spread does not get worse. */
     private boolean moveToEmptierServer() {
         List<EcServer> byUsage = servers.values().stream()
                 .sorted(Comparator.comparingDouble(EcServer::usage).thenComparing(EcServer::toString)).toList();
@@ -135,7 +139,7 @@ public final class ShardBalance {
         return asWell ? Optional.of(new Move(shard, from.address(), to.address())) : Optional.empty();
     }
 
-    /** Whether the volume is spread as well over racks, or whatever the group is, after one shard has moved. */
+    /** Returns whether moving one shard keeps the volume at least as well spread across the given failure domain. */
     private boolean isSpreadAsWell(VolumeShards volume, EcServer from, EcServer to, Function<EcServer, String> group) {
         String old = group.apply(from);
         String target = group.apply(to);

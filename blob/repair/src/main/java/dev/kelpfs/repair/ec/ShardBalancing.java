@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Runs the steps that {@link ShardBalance} has planned for a volume. */
+/** Executes the steps that {@link ShardBalance} planned for a volume. */
 public final class ShardBalancing {
     private final EcContext context;
 
@@ -16,10 +16,10 @@ public final class ShardBalancing {
     }
 
     /**
-     * Has servers serve all shards that they have. An interrupted rebuild leaves some that are not mounted; then a plan removes them.
+     * Mounts any shards left unmounted by an interrupted rebuild, so that a plan can remove them.
      *
-     * @param selected volumes to look for
-     * @return the state after that
+     * @param selected the volumes to check
+     * @return the resulting cluster state
      */
     public EcCluster mountLeftovers(EcCluster cluster, Predicate<VolumeShards> selected) throws StepFailedException, InterruptedException {
         context.requireLock();
@@ -40,8 +40,10 @@ public final class ShardBalancing {
     }
 
     /**
-     * @throws StepFailedException if a server refuses, or the lock is lost; no shard is lost, and a new plan continues
-     *     from there
+     * Executes the steps.
+     *
+     * @throws StepFailedException if a server rejects a call or the lock is lost; no shard is lost, and a new plan
+     *     resumes from that point
      */
     public void apply(ShardBalance.Steps steps) throws StepFailedException, InterruptedException {
         VolumeShards volume = steps.volume();
@@ -60,7 +62,7 @@ public final class ShardBalancing {
         new ShardMoves(context, calls).apply(steps.moves());
     }
 
-    /** Checks the other servers, because the state of the master may be outdated. */
+    /** Verifies directly that other servers have the shards, because the master's view may be stale. */
     private static void requireElsewhere(EcCalls calls, ShardBalance.Steps steps, ServerAddress server, int shards)
             throws StepFailedException {
         int found = 0;
@@ -68,7 +70,7 @@ public final class ShardBalancing {
             int stay = steps.volume().on(other) & ~steps.surplus().getOrDefault(other, 0);
             if (other.equals(server) || (stay & shards) == 0) continue;
             found |= calls.mounted(other) & stay;
-            // Keeps the deletions that only that server has recorded.
+            // Preserve deletions that only the server losing its shards has recorded.
             calls.copyJournal(server, other);
         }
         if ((found & shards) != shards) {

@@ -8,13 +8,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Moves shards of one volume. A shard is deleted from the old server only after the new one has mounted it and the
- * master lists it there, so that reads continue.
+ * Moves the shards of one volume. To keep reads available, a shard is deleted from the source only after the target has
+ * mounted it and the master lists it there.
  */
 record ShardMoves(EcContext context, EcCalls calls) {
     private record Route(ServerAddress from, ServerAddress to) {}
 
-    /** @throws StepFailedException if a server refuses, or the lock is lost; shards that were moved stay there */
+    /**
+     * Executes the moves.
+     *
+     * @throws StepFailedException if a server rejects a call or the lock is lost; completed moves are not rolled back
+     */
     void apply(List<Move> moves) throws StepFailedException, InterruptedException {
         Map<Route, Integer> routes = new LinkedHashMap<>();
         for (Move move : moves) routes.merge(new Route(move.from(), move.to()), 1 << move.shard(), (one, other) -> one | other);
@@ -30,7 +34,7 @@ record ShardMoves(EcContext context, EcCalls calls) {
                 VolumeShards known = now.coded().get(calls.id());
                 return known != null && (known.on(to) & shards) == shards;
             });
-            // The new server was not sent the deletions that came during the copy.
+            // The target missed any deletions that arrived during the copy.
             calls.copyJournal(from, to);
             calls.deleteShards(from, shards);
             context.progress().accept("volume " + calls.id() + ": moved " + Integer.bitCount(shards) + " shards from " + from + " to " + to);

@@ -9,19 +9,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Chooses the servers for the shards of one volume. If possible, no server has more shards than may be lost; then
- * shards are spread evenly over data centers, racks and servers; shards that are well placed stay. Pure.
+ * Chooses servers for a volume's shards. In order of priority: no server holds more shards than the volume can lose;
+ * shards are spread evenly across data centers, racks and servers; well-placed shards are not moved. Stateless.
  */
 public final class ShardPlacement {
     private ShardPlacement() {}
 
-    /** The move of a shard to another server. */
+    /** A move of one shard to another server. */
     public record Move(int shard, ServerAddress from, ServerAddress to) {}
 
     /**
-     * The moves that bring the existing shards, each of which is on one server, to their chosen servers.
+     * Returns the moves that bring the existing shards, each held by one server, to their chosen servers.
      *
-     * @param servers all servers that may hold shards; shards on others are moved away
+     * @param servers all servers that may hold shards; shards on any other server are moved off it
      */
     static List<Move> moves(VolumeShards volume, List<EcServer> servers) {
         Map<ServerAddress, Integer> shares = shares(Integer.bitCount(volume.present()), volume, servers);
@@ -30,7 +30,7 @@ public final class ShardPlacement {
         shares.forEach((server, share) -> missing.put(server, share - Integer.bitCount(volume.on(server))));
         for (ServerAddress from : volume.shards().keySet().stream().sorted(Comparator.comparing(ServerAddress::toString)).toList()) {
             int surplus = Integer.bitCount(volume.on(from)) - shares.getOrDefault(from, 0);
-            // Moves the highest shards first: these are parity, which is read only after a loss.
+            // Move the highest shards first: they are parity shards, which are read only after a loss.
             for (int left = volume.on(from); surplus > 0 && left != 0; surplus--) {
                 int shard = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(left);
                 left &= ~(1 << shard);
@@ -46,7 +46,7 @@ public final class ShardPlacement {
         return moves;
     }
 
-    /** How many shards each server should have; those without any are left out. */
+    /** Returns how many shards each server should hold, omitting servers with none. */
     static Map<ServerAddress, Integer> shares(int shards, VolumeShards volume, List<EcServer> servers) {
         Shares shares = new Shares(volume);
         for (int i = 0; i < shards; i++) {

@@ -7,19 +7,19 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 
-/** Provides the ratio of data and parity shards of volumes. Masters do not know it. */
+/** Supplies each volume's ratio of data to parity shards, which masters do not know. */
 @FunctionalInterface
 public interface ShardRatios {
-    /** For clusters in which all volumes have the ratio of SeaweedFS. */
+    /** Provider for clusters in which all volumes use the SeaweedFS ratio. */
     ShardRatios DEFAULT = _ -> Map.of();
 
     /**
-     * A volume and the run of the encoder that created its shards.
+     * A volume and the encoder run that generated its shards.
      *
      * @param encodeEpochNanos identifies the run; 0 if unknown
      */
     record Run(VolumeId volume, long encodeEpochNanos, Set<ServerAddress> holders) {}
 
-    /** @return the known ratios; all others are {@link ShardRatio#DEFAULT} */
+    /** Returns the known ratios. All other volumes use {@link ShardRatio#DEFAULT}. */
     Map<VolumeId, ShardRatio> of(Collection<Run> runs);
 }

@@ -5,7 +5,7 @@ import dev.kelpfs.repair.step.StepFailedException;
 import java.util.List;
 import java.util.Map;
 
-/** Rebuilds the lost shards of a volume from as many others as it has data shards. */
+/** Rebuilds a volume's lost shards, reading as many surviving shards as the volume has data shards. */
 public final class ShardRebuild {
     private final EcContext context;
 
@@ -16,8 +16,7 @@ public final class ShardRebuild {
     /**
      * Rebuilds all missing shards on one server, then distributes them.
      *
-     * @throws StepFailedException if it cannot be done; the rebuilt shards are kept, and a repetition continues from
-     *     there
+     * @throws StepFailedException on failure; rebuilt shards are kept, and a retry resumes from that point
      */
     public void rebuild(EcCluster cluster, VolumeShards known) throws StepFailedException, InterruptedException {
         context.requireLock();
@@ -34,14 +33,14 @@ public final class ShardRebuild {
                 int useful = holder.getValue() & ~volume.on(where) & ~copied;
                 int stillNeeded = volume.ratio().data() - Integer.bitCount(volume.on(where) | copied);
                 int needed = lowest(useful, stillNeeded);
-                // Each server may know deletions that the others have missed.
+                // Any server may have deletions that the others missed.
                 if (needed == 0 && !holder.getKey().equals(where)) calls.copyJournal(holder.getKey(), where);
                 if (needed == 0) continue;
                 copied |= needed;
                 calls.copy(holder.getKey(), where, needed);
             }
             calls.rebuild(where);
-            // Shards that exist on other servers were rebuilt too; they are deleted at the end.
+            // The rebuild also regenerated shards that exist on other servers; these are deleted at the end.
             copied |= volume.ratio().allBits() & ~missing & ~volume.on(where);
             calls.mountShards(where, missing);
         } finally {
@@ -53,7 +52,10 @@ public final class ShardRebuild {
         new ShardMoves(context, calls).apply(moves);
     }
 
-    /** A server may have shards that it does not serve because their index is lost: it gets that from another one. */
+    /**
+     * Recovers shards that a server has but does not serve because their index is lost, by fetching the index from
+     * another server.
+     */
     private VolumeShards withUnservedShards(EcCluster cluster, VolumeShards known, EcCalls calls) {
         VolumeShards volume = known;
         for (EcServer server : cluster.servers()) {
@@ -65,7 +67,11 @@ public final class ShardRebuild {
         return volume;
     }
 
-    /** The lowest shards in the mask. @param count their number */
+    /**
+     * Returns the lowest shards in the mask.
+     *
+     * @param count the number of shards to return
+     */
     private static int lowest(int bits, int count) {
         int chosen = 0;
         for (int left = bits; left != 0 && Integer.bitCount(chosen) < count; left &= left - 1) chosen |= Integer.lowestOneBit(left);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Converts an erasure-coded volume back into a normal one. */
+/** Converts an erasure-coded volume back to a regular volume. */
 public final class VolumeDecoding {
     private final EcContext context;
 
@@ -19,10 +19,10 @@ public final class VolumeDecoding {
     }
 
     /**
-     * Decodes the volume. Reads and deletions continue meanwhile; new files are accepted at the end.
+     * Decodes the volume. Reads and deletions continue throughout; new files are accepted once it finishes.
      *
-     * @throws StepFailedException if it is not coded, lacks data shards, or a server refuses; a repetition continues
-     *     from there
+     * @throws StepFailedException if the volume is not erasure-coded or lacks data shards, or a server rejects a call;
+     *     a retry resumes from that point
      */
     public void decode(VolumeId id) throws StepFailedException, InterruptedException {
         context.requireLock();
@@ -58,17 +58,16 @@ public final class VolumeDecoding {
         ServerAddress where = Objects.requireNonNull(withDecoded.plain().get(id)).getFirst().server();
         context.requireLock();
         for (ServerAddress holder : volume.shards().keySet()) calls.unmountShards(holder, EcCalls.ANY_SHARD);
-        // From now on, deletions go to the new volume, not to the shards.
+        // From here on, deletions go to the new volume rather than the shards.
         check.repeatDeletions(id, volume.collection(), volume.shards().keySet(), where);
         context.requireLock();
         for (ServerAddress holder : volume.shards().keySet()) calls.deleteShards(holder, EcCalls.ANY_SHARD);
-        // Only after that: if the decoding were interrupted before, the remaining shards could be taken for the newer
-        // state.
+        // Must come last: otherwise, after an interruption, leftover shards could be mistaken for the newer state.
         calls.markWritable(where);
         context.progress().accept("volume " + id + " decoded to a regular volume on " + where);
     }
 
-    /** An earlier run may have died after it unmounted the shards. They are mounted again, so that this one continues from there. */
+    /** Remounts shards that an interrupted earlier run left unmounted, so that this run can resume. */
     private EcCluster withUnmountedShards(EcCluster cluster, VolumeId id) throws StepFailedException, InterruptedException {
         if (cluster.coded().containsKey(id) || !cluster.plain().containsKey(id)) return cluster;
         CollectionName collection = new CollectionName(cluster.plain().get(id).getFirst().volume().getCollection());
@@ -81,7 +80,11 @@ public final class VolumeDecoding {
                 now -> now.coded().containsKey(id) && now.coded().get(id).shards().equals(found));
     }
 
-    /** @return false if all files were deleted */
+    /**
+     * Collects the data shards on one server and decodes them there.
+     *
+     * @return false if all files had been deleted
+     */
     private boolean decodeOnOneServer(EcCalls calls, VolumeShards volume) throws StepFailedException {
         if ((volume.missing() & volume.ratio().dataBits()) != 0) {
             throw new StepFailedException(volume + " is missing data shards; run ec.rebuild -volumeIds=" + volume.id() + " -apply first");
@@ -92,7 +95,7 @@ public final class VolumeDecoding {
             if (holder.getKey().equals(where)) continue;
             context.requireLock();
             int needed = holder.getValue() & volume.ratio().dataBits() & ~localShards;
-            // Each server may know deletions that the others have missed.
+            // Any server may have deletions that the others missed.
             if (needed == 0) calls.copyJournal(holder.getKey(), where);
             else calls.copy(holder.getKey(), where, needed);
             localShards |= needed;

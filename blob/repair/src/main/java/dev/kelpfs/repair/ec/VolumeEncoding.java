@@ -13,8 +13,9 @@ import dev.kelpfs.wire.volume.ScrubEcVolumeResponse;
 import java.util.List;
 
 /**
- * Erasure-codes one volume. Its replicas are deleted only after all files were read from the distributed shards. If a process fails
- * meanwhile, all files stay readable, and the encoding can be repeated. Used by one thread, once.
+ * Erasure-codes one volume. Its replicas are deleted only after every file has been read back from the distributed
+ * shards. If a process fails midway, all files remain readable and the encoding can be rerun. Single use; not
+ * thread-safe.
  */
 public final class VolumeEncoding {
     private final EcContext context;
@@ -25,7 +26,11 @@ public final class VolumeEncoding {
     private final EcCalls calls;
     private final ShardedVolumeCheck check;
 
-    /** @throws StepFailedException if there is no such volume */
+    /**
+     * Prepares the encoding.
+     *
+     * @throws StepFailedException if the volume does not exist
+     */
     public VolumeEncoding(EcContext context, VolumeId id, ShardRatio ratio) throws StepFailedException {
         this.context = context;
         this.cluster = context.master().cluster();
@@ -40,12 +45,17 @@ public final class VolumeEncoding {
         this.check = new ShardedVolumeCheck(context.channels(), context.random());
     }
 
-    /** @throws StepFailedException if it fails; the volume is unchanged, or the message says what remains to be done */
+    /**
+     * Runs the encoding.
+     *
+     * @throws StepFailedException on failure; either the volume is unchanged or the message explains what remains to be
+     *     done
+     */
     public void run() throws StepFailedException, InterruptedException {
         context.requireLock();
         VolumeShards old = cluster.coded().get(id);
         if (old != null && old.missing() == 0) {
-            // An earlier run was interrupted near its end, or a server with a replica was down during it.
+            // An earlier run was interrupted near its end, or a server holding a replica was down at the time.
             check.requireAllInShards(id, calls.collection(), addresses(), old.shards().keySet());
             removeReplicas();
             return;
@@ -62,7 +72,7 @@ public final class VolumeEncoding {
             for (PlainCopy copy : copies) calls.markReadOnly(copy.server());
             makeCopiesEqual();
             context.requireLock();
-            // Includes shards of interrupted runs that were never mounted.
+            // This includes shards from interrupted runs that were never mounted.
             for (EcServer server : cluster.servers()) calls.deleteShards(server.address(), EcCalls.ANY_SHARD);
             encode(plan);
             verifyShards(plan.source());
@@ -84,7 +94,10 @@ public final class VolumeEncoding {
         context.progress().accept("volume " + id + " is now erasure-coded");
     }
 
-    /** Servers of SeaweedFS read volumes of 10 data shards only, and any server may get shards. */
+    /**
+     * Checks that all servers support custom ratios. Any server may receive shards, and SeaweedFS servers can only read
+     * volumes with 10 data shards.
+     */
     private void requireOtherRatios() throws StepFailedException {
         EncodingCalls encodings = new EncodingCalls(context.channels());
         for (EcServer server : cluster.servers()) {
@@ -93,7 +106,7 @@ public final class VolumeEncoding {
         }
     }
 
-    /** Makes the replicas equal, so that the shards include files that only one of them has. */
+    /** Reconciles the replicas, so that the shards include files that only one of them has. */
     private void makeCopiesEqual() throws StepFailedException {
         CopyReconciler reconciler = new CopyReconciler(context.channels(), context.random());
         List<ServerAddress> addresses = addresses();
@@ -117,12 +130,16 @@ public final class VolumeEncoding {
                 now -> now.coded().containsKey(id) && now.coded().get(id).missing() == 0);
     }
 
-    /** @throws StepFailedException if a file is missing or damaged in the shards; the replicas are kept then */
+    /**
+     * Reads all files back from the shards.
+     *
+     * @throws StepFailedException if a file is missing or corrupt, in which case the replicas are kept
+     */
     private void verifyShards(ServerAddress source) throws StepFailedException {
         long files = new VolumeDigests(context.channels(), context.random()).of(id, source).files();
         VolumeShards volume = context.master().cluster().coded().get(id);
         if (volume == null) throw new StepFailedException("the master no longer lists the shards of volume " + id);
-        // Prefers a server that had no plain copy: it has only copied files, so this checks the copied index too.
+        // Prefer a server that had no replica: it has only copied files, so this also verifies the copied index.
         ServerAddress reader = volume.shards().keySet().stream()
                 .filter(server -> copies.stream().noneMatch(copy -> copy.server().equals(server))).findFirst().orElse(source);
         ScrubEcVolumeResponse found = calls.readAll(reader);
@@ -132,7 +149,10 @@ public final class VolumeEncoding {
         context.progress().accept("volume " + id + ": verified all " + files + " files in the shards");
     }
 
-    /** Not without the lock: another administrator may have completed the encoding, and the shards may be all that is left. */
+    /**
+     * Rolls back, but only while the lock is held: otherwise another administrator may have completed the encoding, and
+     * the shards may be the only data left.
+     */
     private void undo() {
         try {
             context.requireLock();

@@ -12,11 +12,11 @@ import java.util.Set;
 /**
  * An erasure-coded volume and the locations of its shards. Immutable.
  *
- * @param ratio how many shards it has, and how many of them are enough to restore it
- * @param encodeEpochNanos time of the encoding, which distinguishes its shards from those of an earlier one; 0 if
+ * @param ratio the total number of shards and the number needed to recover the volume
+ * @param encodeEpochNanos the encoding time, which distinguishes these shards from those of an earlier encoding; 0 if
  *     unknown
- * @param shards bit mask of the shards on each server; only servers that have some
- * @param outdated servers with incompatible shards of an earlier encoding
+ * @param shards shard bit mask for each server that holds any
+ * @param outdated servers with incompatible shards from an earlier encoding
  */
 public record VolumeShards(
         VolumeId id, CollectionName collection, ShardRatio ratio, long encodeEpochNanos, Map<ServerAddress, Integer> shards,
@@ -30,12 +30,12 @@ public record VolumeShards(
         this(id, collection, ShardRatio.DEFAULT, 0, shards, Set.of());
     }
 
-    /** Bit mask of the shards that exist on some server. */
+    /** Returns a bit mask of the shards present on any server. */
     public int present() {
         return shards.values().stream().reduce(0, (one, other) -> one | other);
     }
 
-    /** Bit mask of the shards that exist on no server. */
+    /** Returns a bit mask of the shards that no server has. */
     public int missing() {
         return ratio.allBits() & ~present();
     }
@@ -44,17 +44,17 @@ public record VolumeShards(
         return Integer.bitCount(present()) >= ratio.data();
     }
 
-    /** Why it cannot be read, for people. */
+    /** Returns a message explaining that too few shards remain to read the volume. */
     public String tooFewShards() {
         return this + " has only " + Integer.bitCount(present()) + " of the " + ratio.data() + " shards needed for recovery; bring the servers that held its shards back online";
     }
 
-    /** Bit mask of the shards on one server. */
+    /** Returns a bit mask of the shards on one server. */
     public int on(ServerAddress server) {
         return shards.getOrDefault(server, 0);
     }
 
-    /** The server with most of the shards in the mask. */
+    /** Returns the server that holds the most shards in the mask. */
     ServerAddress holderOfMost(int bits) {
         return shards.entrySet().stream()
                 .max(Comparator.<Map.Entry<ServerAddress, Integer>>comparingInt(entry -> Integer.bitCount(entry.getValue() & bits))
@@ -66,7 +66,7 @@ public record VolumeShards(
         return new VolumeShards(id, collection, other, encodeEpochNanos, shards, outdated);
     }
 
-    /** The same volume with other shards on one server. */
+    /** Returns a copy with one server's shards replaced. */
     VolumeShards with(ServerAddress server, int bits) {
         Map<ServerAddress, Integer> changed = new HashMap<>(shards);
         if (bits == 0) changed.remove(server);
@@ -74,13 +74,13 @@ public record VolumeShards(
         return new VolumeShards(id, collection, ratio, encodeEpochNanos, changed, outdated);
     }
 
-    /** The same volume once a shard has moved. */
+    /** Returns a copy with the move applied. */
     VolumeShards after(ShardPlacement.Move move) {
         int shard = 1 << move.shard();
         return with(move.from(), on(move.from()) & ~shard).with(move.to(), on(move.to()) | shard);
     }
 
-    /** For messages. */
+    /** Returns the volume's name, for use in messages. */
     @Override
     public String toString() {
         return "volume " + id;

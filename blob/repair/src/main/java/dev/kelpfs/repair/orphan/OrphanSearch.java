@@ -15,24 +15,28 @@ import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** Finds unreferenced files of a volume, and deletes them. Safe for all threads, for different volumes at the same time. */
+/** Finds and deletes a volume's unreferenced files. Thread-safe; different volumes may be searched concurrently. */
 public final class OrphanSearch {
-    /** Limit; the next search finds the rest. */
+    /** Maximum per search; the next search finds the rest. */
     private static final int MAX_ORPHANS = 1_000_000;
 
     private final ReplicaFiles files;
 
-    /** @param random safe for all threads */
+    /**
+     * Creates the search.
+     *
+     * @param random must be thread-safe
+     */
     public OrphanSearch(RpcChannels channels, RandomGenerator random) {
         this.files = new ReplicaFiles(channels, random);
     }
 
     /**
-     * The orphans of one replica.
+     * The orphans in one replica.
      *
-     * @param files all files of the replica that are not deleted
-     * @param orphans keys of unreferenced files
-     * @param orphanBytes stored bytes of the orphans
+     * @param files number of live files in the replica
+     * @param orphans keys of the unreferenced files
+     * @param orphanBytes total stored size of the orphans
      */
     public record Found(StorageServer server, long files, List<NeedleKey> orphans, long orphanBytes) {
         public Found {
@@ -43,9 +47,9 @@ public final class OrphanSearch {
     /**
      * Compares each replica of a volume with the references.
      *
-     * @param referenced complete: every reference that existed when the search began, and those made since
-     * @param storedBefore files that are younger count as referenced, as their owner may still be writing the reference
-     * @throws StepFailedException if a server refuses or does not respond
+     * @param referenced must include every reference that existed when the search began or was created since
+     * @param storedBefore newer files are treated as referenced, since their owner may still be writing the reference
+     * @throws StepFailedException if a server rejects a call or does not respond
      */
     public List<Found> find(ReplicatedVolume volume, ReferencedFiles referenced, Instant storedBefore) throws StepFailedException {
         List<Found> found = new ArrayList<>();
@@ -75,8 +79,9 @@ public final class OrphanSearch {
     /**
      * Deletes orphans from all replicas.
      *
-     * @param foundByAll only those that every replica has as an orphan; a file that some replica lacks may be the only copy left
-     * @return how many files were deleted
+     * @param foundByAll delete only files that are orphans in every replica, since a file missing from some replica may
+     *     be the last copy
+     * @return the number of files deleted
      */
     public int delete(VolumeId volume, List<Found> found, boolean foundByAll) throws StepFailedException {
         Set<NeedleKey> doomed = new HashSet<>();

@@ -10,19 +10,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** The referenced files of some volumes; about 19 bytes of memory outside of the heap for each. Used by one thread. */
+/** The set of referenced files in some volumes. Uses about 19 bytes of off-heap memory per file. Not thread-safe. */
 public final class ReferencedFiles implements AutoCloseable {
     private static final long PRESENT = IndexEntry.of(8, 1);
 
     private final Map<VolumeId, NeedleIndex> byVolume = new HashMap<>();
     private final Optional<RandomGenerator> forOthers;
 
-    /** Of all volumes. */
+    /** Creates a set that tracks all volumes. */
     public ReferencedFiles(RandomGenerator random) {
         forOthers = Optional.of(random);
     }
 
-    /** @param volumes files of others are ignored */
+    /**
+     * Creates a set that tracks only the given volumes.
+     *
+     * @param volumes files in other volumes are ignored
+     */
     public ReferencedFiles(Collection<VolumeId> volumes, RandomGenerator random) {
         forOthers = Optional.empty();
         for (VolumeId volume : volumes) byVolume.put(volume, new NeedleIndex(random.nextLong()));

@@ -8,12 +8,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** How full the disks of one type are after the planned moves. Not safe for use by several threads. */
+/** Tracks slot usage for one disk type as moves are planned. Not thread-safe. */
 final class DiskLoads {
     private final DiskType type;
-    /** Used slots by the id of the server. */
+    /** Used slots by server id. */
     private final Map<String, Long> used = new HashMap<>();
-    /** Those with such disks, the one first that is the emptiest with another volume. */
+    /** Servers with this disk type, ordered by their usage after adding one volume, lowest first. */
     final TargetServers targets;
 
     DiskLoads(DiskType type, Collection<StorageServer> servers) {
@@ -33,7 +33,7 @@ final class DiskLoads {
         return Objects.requireNonNull(used.get(server.id())) < server.slots(type).most();
     }
 
-    /** Fraction of used slots, if {@code more} volumes were added. */
+    /** Returns the fraction of slots that would be in use after adding {@code more} volumes. */
     double share(StorageServer server, int more) {
         return (double) (Objects.requireNonNull(used.get(server.id())) + more) / server.slots(type).most();
     }

@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Plans moves of volumes between servers; each step assumes that the ones before are done. A volume is moved at most
- * once in a plan, and only to servers that its replication allows. Pure; used once, by one thread.
+ * Plans volume moves between servers. Each step assumes that the previous ones are complete. A volume is moved at most
+ * once per plan, and only to servers that its replication allows. Has no side effects. Single use; not thread-safe.
  */
 public final class MovePlanner {
     private final ClusterView cluster;
@@ -42,8 +42,8 @@ public final class MovePlanner {
     }
 
     /**
-     * Plans moves until all servers are about equally full. A move is planned only if the source is still at least as
-     * full as the target afterwards, so that moves are never reversed.
+     * Plans moves until server usage is roughly even. A move is planned only if it leaves the source at least as full
+     * as the target, so moves are never reversed.
      */
     public static List<VolumeStep> balance(ClusterView cluster, Predicate<ReplicatedVolume> wanted) {
         MovePlanner planner = new MovePlanner(cluster);
@@ -53,7 +53,7 @@ public final class MovePlanner {
         for (DiskType type : types.stream().sorted().toList()) {
             int before;
             do {
-                // What could not be moved in one round may have a target after it.
+                // A volume that could not be moved in one round may have a target in the next.
                 before = planner.steps.size();
                 planner.balance(type, volumes);
             } while (planner.steps.size() > before);
@@ -62,8 +62,8 @@ public final class MovePlanner {
     }
 
     /**
-     * Plans to move all volumes off a server. A copy that is one too many is removed instead. Volumes without a possible
-     * target are reported as stuck.
+     * Plans the evacuation of a server. Surplus replicas are removed instead of moved. Volumes with no possible target
+     * are reported as stuck.
      */
     public static List<VolumeStep> evacuate(ClusterView cluster, StorageServer leaving, Predicate<StorageServer> targets) {
         MovePlanner planner = new MovePlanner(cluster);
@@ -77,7 +77,7 @@ public final class MovePlanner {
     private VolumeStep leave(Copy copy, StorageServer leaving, Predicate<StorageServer> targets) {
         ReplicatedVolume volume = copy.volume;
         List<VolumeReplica> others = volume.replicas().stream().filter(other -> other != copy.replica).toList();
-        // Copies that contradict each other may have different files. A read-only copy may be left from a move that was interrupted.
+        // Conflicting replicas may hold different files. A read-only replica may be left over from an interrupted move.
         boolean areComplete = volume.contradiction().isEmpty() && others.stream().noneMatch(VolumeReplica::readOnly);
         if (areComplete && others.size() == volume.placement().copies() && PlacementFit.fits(volume.placement(), copy.others())) {
             return new VolumeStep.Trim(volume, copy.replica, others, "is being evacuated from " + leaving + " and has enough other replicas");
@@ -88,7 +88,7 @@ public final class MovePlanner {
                 .orElseGet(() -> new VolumeStep.Stuck(volume, "cannot be evacuated from " + leaving + ": no other server with free slots satisfies its replication;" + " free slots with volume.deleteEmpty, raise -max, or add a server"));
     }
 
-    /** Always takes from the fullest server that still has something to give. */
+    /** Always moves from the fullest server that still has a movable volume. */
     private void balance(DiskType type, List<ReplicatedVolume> volumes) {
         DiskLoads disks = loads(type);
         Map<String, Queue<Copy>> copies = new HashMap<>();
@@ -116,9 +116,13 @@ public final class MovePlanner {
         }
     }
 
-    /** The next move from a server. @param copies of which those are taken that need not be looked at again */
+    /**
+     * Returns the next move off a server.
+     *
+     * @param replicas the server's candidate replicas; those examined are removed from the queue
+     */
     private Optional<VolumeStep.Move> next(StorageServer source, DiskLoads disks, Queue<Copy> copies) {
-        // A server that may have less than it has is still no reason to overfill another one.
+        // An over-capacity source is no reason to overfill another server.
         double least = Math.min(1, disks.share(source, -1));
         if (disks.targets.best().filter(server -> disks.share(server, 1) <= least).isEmpty()) return Optional.empty();
         for (Copy copy = copies.poll(); copy != null; copy = copies.poll()) {
@@ -136,7 +140,7 @@ public final class MovePlanner {
         return new VolumeStep.Move(copy.volume, copy.replica, target, reason);
     }
 
-    /** The emptiest server that a copy may move to. */
+    /** Returns the least-used server that a replica may move to. */
     private Optional<StorageServer> target(Copy copy, Predicate<StorageServer> isPossible) {
         return loads(copy.replica.diskType()).targets.best(
                 copy.volume.placement(), copy.others(), server -> !copy.volume.isOn(server) && isPossible.test(server));

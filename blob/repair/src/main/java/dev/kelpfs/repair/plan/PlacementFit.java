@@ -12,19 +12,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Checks replicas against a replication {@code xyz}: {@code z + 1} on servers of one rack, one on each of {@code y}
- * other racks of its data center, one in each of {@code x} other data centers. Pure.
+ * Checks replica locations against a replication setting {@code xyz}: {@code z + 1} servers in one rack, one in each of
+ * {@code y} other racks in the same data center, and one in each of {@code x} other data centers. Stateless.
  *
- * <p>The repair of SeaweedFS checks less, and may leave two of three replicas in one rack.
+ * <p>SeaweedFS's repair is less strict and may leave two of three replicas in one rack.
  */
 public final class PlacementFit {
     private PlacementFit() {}
 
-    /** True if these servers can have the replicas of one volume, in a placement that is complete or can be completed. */
+    /** Returns whether these servers form a valid complete or partial placement for a volume's replicas. */
     public static boolean fits(ReplicaPlacement placement, Collection<? extends ServerPlace> servers) {
         if (servers.size() <= 1) return true;
         if (servers.size() == 2) {
-            // Most volumes have two copies, and a master checks all of them when it starts.
+            // Fast path: most volumes have two replicas, and a master checks all volumes at startup.
             Iterator<? extends ServerPlace> both = servers.iterator();
             return fits(placement, both.next(), both.next());
         }
@@ -35,7 +35,9 @@ public final class PlacementFit {
         return centers.keySet().stream().anyMatch(main -> fits(placement, centers, main));
     }
 
-    /** Why these servers cannot have all replicas of a volume, whatever room they have; empty if they can. */
+    /**
+     * Returns why these servers cannot hold all replicas of a volume regardless of free space, or empty if they can.
+     */
     public static Optional<String> shortfall(ReplicaPlacement placement, Collection<StorageServer> servers) {
         Map<String, Map<String, Long>> racks = servers.stream().collect(Collectors.groupingBy(StorageServer::dataCenter,
                 Collectors.groupingBy(StorageServer::rack, Collectors.counting())));

@@ -17,20 +17,20 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Finds volumes whose replicas do not match their replication, and plans the next step for each: missing or misplaced
- * replicas are first added elsewhere, and surplus ones are removed only when enough are placed correctly. Volumes that
- * need several steps get one in each plan. Pure; used once, by one thread.
+ * Finds volumes whose replicas violate their replication setting and plans the next step for each. Missing or misplaced
+ * replicas are added first; surplus replicas are removed only once enough are correctly placed. A volume that needs
+ * several steps gets one per plan. Has no side effects. Single use; not thread-safe.
  */
 public final class RepairPlanner {
-    /** Limits the number of replicas, because all their combinations are tried. */
+    /** Caps the number of replicas considered, because every combination is tried. */
     private static final int MAX_COPIES = 12;
-    /** Servers that a text names. */
+    /** Maximum number of servers listed in a message. */
     private static final int MAX_NAMED = 10;
 
     private final ClusterView cluster;
     /** Slots used by earlier steps of this plan, by server and disk type. */
     private final Map<Room, Long> planned = new HashMap<>();
-    /** The servers by disk type, those with the most room first. */
+    /** Servers by disk type, ordered by free slots, most first. */
     private final Map<DiskType, TargetServers> targets = new HashMap<>();
 
     private record Room(String server, DiskType type) {}
@@ -40,13 +40,13 @@ public final class RepairPlanner {
     }
 
     /**
-     * Plans for all volumes.
+     * Plans the next step for every selected volume.
      *
      * @param wanted selects the volumes
      */
     public static List<VolumeStep> plan(ClusterView cluster, Predicate<ReplicatedVolume> wanted) {
         RepairPlanner planner = new RepairPlanner(cluster);
-        // Volumes with the fewest replicas come first, because they are the closest to being lost.
+        // Volumes with the fewest replicas come first, because they are most at risk.
         return cluster.volumes().stream()
                 .filter(wanted)
                 .sorted(Comparator.comparingInt(volume -> volume.replicas().size()))
@@ -59,7 +59,7 @@ public final class RepairPlanner {
             return Optional.of(new VolumeStep.Stuck(volume, "has conflicting replicas: " + volume.contradiction()));
         }
         int copies = volume.placement().copies();
-        // Most volumes are right, so this must be quick.
+        // Fast path: most volumes are healthy.
         if (volume.replicas().size() == copies && PlacementFit.fits(volume.placement(), volume.servers())) return Optional.empty();
         List<VolumeReplica> kept = replicasToKeep(volume);
         if (kept.size() < copies) return Optional.of(add(volume, kept));
@@ -69,21 +69,21 @@ public final class RepairPlanner {
     }
 
     /**
-     * The replicas to keep: as many as the placement allows, preferring writable ones and the latest writes. Not the
-     * number of files counts, because a replica that missed deletions has more.
+     * Returns the replicas to keep: as many as the placement allows, preferring writable and recently written ones.
+     * File count is not the main criterion, because a replica that missed deletions has more files.
      */
     private List<VolumeReplica> replicasToKeep(ReplicatedVolume volume) {
         List<VolumeReplica> best = volume.replicas().stream()
                 .sorted(Comparator.comparing(VolumeReplica::readOnly)
                         .thenComparing(Comparator.comparingLong(VolumeReplica::modifiedEpochSeconds).reversed())
                         .thenComparing(Comparator.comparingLong(VolumeReplica::liveFiles).reversed())
-                        // If equal, those on the fullest servers are removed.
+                        // On a tie, remove the replicas on the fullest servers.
                         .thenComparingLong(replica -> -free(replica.server(), replica.diskType()))
                         .thenComparing(replica -> replica.server().id()))
                 .limit(MAX_COPIES)
                 .toList();
         List<VolumeReplica> chosen = List.of();
-        // Counts down, so that for each size the combination with the best replicas comes first.
+        // Count down, so that for each size the combination with the best replicas comes first.
         for (int choice = (1 << best.size()) - 1; choice > 0; choice--) {
             int size = Integer.bitCount(choice);
             if (size <= chosen.size() || size > volume.placement().copies()) continue;

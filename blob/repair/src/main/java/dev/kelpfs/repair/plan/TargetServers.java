@@ -15,16 +15,20 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Servers that may take copies, sorted in each rack. Whether another copy of a volume may lie on a server depends on its rack only, so a
- * plan for a million volumes need not try each server for each of them. Not safe for use by several threads.
+ * Candidate target servers, sorted within each rack. Whether a server may hold another replica depends only on its
+ * rack, so a plan for a million volumes does not have to try every server for every volume. Not thread-safe.
  */
 final class TargetServers {
     private final Comparator<StorageServer> order;
-    /** By data center and rack. */
+    /** Keyed by data center and rack. */
     private final Map<List<String>, NavigableSet<StorageServer>> racks = new TreeMap<>(
             Comparator.comparing((List<String> rack) -> rack.getFirst()).thenComparing(List::getLast));
 
-    /** @param order the best first; equal only for the same server. What it depends on is changed in {@link #change} only */
+    /**
+     * Creates the index.
+     *
+     * @param order best first; must distinguish all servers, and its inputs may only be modified within {@link #change}
+     */
     TargetServers(Collection<StorageServer> servers, Comparator<StorageServer> order) {
         this.order = order;
         for (StorageServer server : servers) racks.computeIfAbsent(rack(server), _ -> new TreeSet<>(order)).add(server);
@@ -34,7 +38,7 @@ final class TargetServers {
         return List.of(server.dataCenter(), server.rack());
     }
 
-    /** Runs what changes the place of a server in the order. */
+    /** Runs an action that changes a server's sort position. */
     void change(StorageServer server, Runnable change) {
         NavigableSet<StorageServer> rack = racks.get(rack(server));
         boolean isKnown = rack != null && rack.remove(server);
@@ -42,16 +46,16 @@ final class TargetServers {
         if (rack != null && isKnown) rack.add(server);
     }
 
-    /** The best server of all. */
+    /** Returns the best server overall. */
     Optional<StorageServer> best() {
         return racks.values().stream().filter(rack -> !rack.isEmpty()).map(NavigableSet::first).min(order);
     }
 
     /**
-     * The best server for another copy of a volume.
+     * Returns the best server for an additional replica of a volume.
      *
-     * @param others the servers of the copies that the volume keeps
-     * @param isPossible selects the servers
+     * @param others the servers of the replicas being kept
+     * @param isEligible filters the servers
      */
     Optional<StorageServer> best(ReplicaPlacement placement, List<StorageServer> others, Predicate<StorageServer> isPossible) {
         return racks.values().stream()
@@ -61,7 +65,7 @@ final class TargetServers {
                 .findFirst();
     }
 
-    /** All servers for another copy of a volume, rack by rack. */
+    /** Returns all valid servers for an additional replica of a volume, rack by rack. */
     Stream<StorageServer> all(ReplicaPlacement placement, List<StorageServer> others, Predicate<StorageServer> isPossible) {
         return racks.values().stream()
                 .filter(rack -> rack.stream().filter(isPossible).findFirst().filter(server -> fits(placement, others, server)).isPresent())

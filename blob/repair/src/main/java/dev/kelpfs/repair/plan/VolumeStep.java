@@ -5,14 +5,18 @@ import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.cluster.VolumeReplica;
 import java.util.List;
 
-/** One planned step for one volume. */
+/** A planned step for one volume. */
 public sealed interface VolumeStep {
     ReplicatedVolume volume();
 
     /** Describes the problem and the step, for messages. */
     String describe();
 
-    /** Create another replica. @param reason what is missing */
+    /**
+     * Creates an additional replica.
+     *
+     * @param reason what is missing
+     */
     record Add(ReplicatedVolume volume, VolumeReplica source, StorageServer target, String reason) implements VolumeStep {
         @Override
         public String describe() {
@@ -20,7 +24,11 @@ public sealed interface VolumeStep {
         }
     }
 
-    /** Move a replica to another server. @param reason why it is moved */
+    /**
+     * Moves a replica to another server.
+     *
+     * @param reason why it is being moved
+     */
     record Move(ReplicatedVolume volume, VolumeReplica source, StorageServer target, String reason) implements VolumeStep {
         @Override
         public String describe() {
@@ -29,9 +37,9 @@ public sealed interface VolumeStep {
     }
 
     /**
-     * Remove a surplus replica, after it was compared with those that are kept.
+     * Removes a surplus replica after comparing it with the remaining ones.
      *
-     * @param kept the replicas that are kept
+     * @param kept the replicas to keep
      */
     record Trim(ReplicatedVolume volume, VolumeReplica surplus, List<VolumeReplica> kept, String reason) implements VolumeStep {
         public Trim {
@@ -44,7 +52,11 @@ public sealed interface VolumeStep {
         }
     }
 
-    /** No automatic step is possible. @param reason the problem and its possible solution */
+    /**
+     * No automatic step is possible.
+     *
+     * @param reason the problem and a suggested fix
+     */
     record Stuck(ReplicatedVolume volume, String reason) implements VolumeStep {
         @Override
         public String describe() {

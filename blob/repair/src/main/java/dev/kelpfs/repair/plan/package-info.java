@@ -1,5 +1,5 @@
 /**
- * Plans the steps that correct the replication of volumes. Pure: no calls and no clocks. Start at
+ * Plans the steps that repair volume replication. Makes no RPCs and uses no clocks. Start at
  * {@link dev.kelpfs.repair.plan.RepairPlanner}.
  */
 @NullMarked

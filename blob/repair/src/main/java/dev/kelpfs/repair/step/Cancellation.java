@@ -3,19 +3,19 @@ package dev.kelpfs.repair.step;
 import io.grpc.Context;
 
 /**
- * Breaks off the copying of a volume or of shards. What the receiving server had of it is deleted there. Shorter calls go on, so that a
- * repair leaves everything in order. Safe for all threads.
+ * Cancels an in-progress volume or shard copy. The receiving server deletes its partial data. Short calls are not
+ * cancelled, so that a repair can clean up after itself. Thread-safe.
  */
 public final class Cancellation {
     private final Context.CancellableContext context = Context.ROOT.withCancellation();
 
-    /** Calls to servers. */
+    /** One or more calls to servers. */
     @FunctionalInterface
     public interface Calls<A> {
         A make() throws StepFailedException;
     }
 
-    /** Ends the calls that are under way, and those that begin later. */
+    /** Cancels in-flight and future calls. */
     public void cancel() {
         context.cancel(null);
     }
@@ -24,7 +24,11 @@ public final class Cancellation {
         return context.isCancelled();
     }
 
-    /** Makes calls that {@link #cancel} ends. @throws StepFailedException also if it was cancelled */
+    /**
+     * Runs calls that {@link #cancel} can abort.
+     *
+     * @throws StepFailedException if they fail or are cancelled
+     */
     public <A> A during(Calls<A> calls) throws StepFailedException {
         Context before = context.attach();
         try {

@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The differences between two replicas of a volume, and how to resolve them. Pure.
+ * The differences between two replicas of a volume, and how to resolve them. Immutable.
  *
- * <p>A file that is missing in a replica was either never stored there or deleted. Deletions are in the index until the next vacuum, and
- * then in the tombstones of the replica. If these are unknown, because a server of SeaweedFS has vacuumed it, missing files are only
- * counted.
+ * <p>A file missing from a replica was either never stored there or was deleted. Deletions are recorded in the index
+ * until the next vacuum, and afterwards in the replica's tombstones. If the tombstones are unknown because a SeaweedFS
+ * server vacuumed the replica, missing files are only counted.
  *
- * @param missing files to store in the second copy
- * @param deleted keys to delete in the second copy, as they are deleted in the first
- * @param changed files with different lengths; the one that was stored later is used
- * @param removed files of the first copy that were deleted in the second before its last vacuum
- * @param unclear files that are missing in the second replica, but may have been deleted and vacuumed there
+ * @param missing files to store in the second replica
+ * @param deleted keys to delete from the second replica because they are deleted in the first
+ * @param changed files whose lengths differ; the most recently stored version wins
+ * @param removed files in the first replica that were deleted from the second before its last vacuum
+ * @param unclear number of files missing from the second replica that may have been deleted and vacuumed there
  */
 record CopyDifferences(List<Row> missing, List<Row> deleted, List<Row> changed, List<Row> removed, long unclear) {
-    /** Limit; another comparison finds the rest. */
+    /** Maximum per list; the next comparison finds the rest. */
     private static final int MAX_ROWS = 100_000;
 
     CopyDifferences {
@@ -31,10 +31,14 @@ record CopyDifferences(List<Row> missing, List<Row> deleted, List<Row> changed, 
         removed = List.copyOf(removed);
     }
 
-    /** A key with its entries in both copies; see {@link IndexEntry}. */
+    /** A key with its index entry in each replica; see {@link IndexEntry}. */
     record Row(long keyBits, long first, long second) {}
 
-    /** @param tombstones of the second replica; empty if they are unknown */
+    /**
+     * Compares two indexes.
+     *
+     * @param tombstones the second replica's tombstones; empty if unknown
+     */
     static CopyDifferences between(NeedleIndex first, NeedleIndex second, Optional<Tombstones> tombstones) {
         List<Row> missing = new ArrayList<>();
         List<Row> deleted = new ArrayList<>();

@@ -14,21 +14,21 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Makes the replicas of a volume equal: each gets missing files and missed deletions. Safe for all threads, for
- * different volumes at the same time.
+ * Reconciles a volume's replicas by applying missing files and missed deletions to each. Thread-safe; different volumes
+ * may be reconciled concurrently.
  */
 public final class CopyReconciler {
     private static final int MAX_ROUNDS = 5;
 
-    /** What to do about differences. */
+    /** How to handle differences. */
     public enum Mode {
-        /** Nothing: they are only reported. */
+        /** Only report the differences. */
         COMPARE,
-        /** Each copy gets the files that it never had, and the deletions that it missed. */
+        /** Give each replica the files it never received and the deletions it missed. */
         RECONCILE,
         /**
-         * The same. Where a copy lacks a file, and its server does not know what was deleted before the last vacuum, the file is stored
-         * there again. For what must not lose a file that only one copy has.
+         * Like {@link #RECONCILE}, but also restores a missing file when the replica's server does not know what was
+         * deleted before its last vacuum. Use this when a file held by only one replica must not be lost.
          */
         UNITE
     }
@@ -38,7 +38,11 @@ public final class CopyReconciler {
     private final ReplicaFiles files;
     private final RandomGenerator random;
 
-    /** @param random safe for all threads */
+    /**
+     * Creates the reconciler.
+     *
+     * @param random must be thread-safe
+     */
     public CopyReconciler(RpcChannels channels, RandomGenerator random) {
         this.servers = new VolumeServers(channels);
         this.digests = new VolumeDigests(channels, random);
@@ -49,16 +53,16 @@ public final class CopyReconciler {
     /**
      * The result of a comparison.
      *
-     * @param equal whether all replicas are equal now
-     * @param text summary of differences and changes, for messages
+     * @param equal whether all replicas are now in sync
+     * @param text a human-readable summary of the differences and changes
      */
     public record Result(boolean equal, String text) {}
 
     /**
-     * Compares the copies, and makes them equal.
+     * Compares the replicas and reconciles them.
      *
-     * @param copies the servers that have one; they must take writes unless it is only compared
-     * @throws StepFailedException if a server refuses or does not respond; a retry continues
+     * @param replicas the servers that hold a replica; they must accept writes unless the mode is compare-only
+     * @throws StepFailedException if a server rejects a call or does not respond; a retry resumes from that point
      */
     public Result reconcile(VolumeId volume, List<ServerAddress> copies, Mode mode) throws StepFailedException {
         List<String> done = new ArrayList<>();
@@ -80,11 +84,11 @@ public final class CopyReconciler {
     }
 
     /**
-     * What one copy has and another one lacks.
+     * The files that one replica has and another lacks.
      *
-     * @param files that the other never had, or of which it has an older version
-     * @param unclear number of files that it may have deleted
-     * @param changes from the one to the other
+     * @param files files that the target never had or has an older version of
+     * @param unclear number of files that the target may have deleted
+     * @param changes applies changes from the source to the target
      */
     record Lacking(List<Row> files, long unclear, RecordChanges changes) {
         long count() {
@@ -105,20 +109,20 @@ public final class CopyReconciler {
                 if (files.storedNanos(volume, row.keyBits(), row.first(), from)
                         > files.storedNanos(volume, row.keyBits(), row.second(), to)) found.add(row);
             }
-            // A copy that has missed other changes too is an old one: what only it has was never acknowledged.
+            // A replica that also missed other changes is stale: data that only it has was never acknowledged.
             if (differences.isEmpty()) found.addAll(newer(volume, from, to));
             return new Lacking(found, differences.unclear(), new RecordChanges(servers, volume,
                     source.status().getCompactionRevision(), from, target.status().getCompactionRevision(), to));
         }
     }
 
-    /** Stores in a copy what it lacks of another one, which may be read-only. */
+    /** Copies the files that a replica lacks from another replica, which may be read-only. */
     void addLacking(VolumeId volume, ServerAddress from, ServerAddress to) throws StepFailedException {
         Lacking lacking = lacking(volume, from, to);
         for (Row row : lacking.files()) lacking.changes().storeInSecond(row);
     }
 
-    /** Files of the same length that were stored later in the first copy, with other data. */
+    /** Returns the files that have the same length but different data and are newer in the first replica. */
     private List<Row> newer(VolumeId volume, ServerAddress first, ServerAddress second) throws StepFailedException {
         List<Row> newer = new ArrayList<>();
         for (Row row : new DataComparison(servers, digests, volume).between(first, second)) {
@@ -128,13 +132,13 @@ public final class CopyReconciler {
         return newer;
     }
 
-    /** Resolves overwrites with data of the same length that have not reached all copies. */
+    /** Resolves same-length overwrites that did not reach all replicas. */
     private List<String> overwritten(VolumeId volume, List<ServerAddress> copies, Mode mode) throws StepFailedException {
         List<String> done = new ArrayList<>();
         for (ServerAddress first : copies) {
             for (ServerAddress second : copies) {
                 if (first.equals(second)) continue;
-                // Asked first, so that nothing is changed if a vacuum moves the records meanwhile.
+                // Fetch the revisions first, so that nothing is changed if a concurrent vacuum moves the records.
                 RecordChanges changes =
                         new RecordChanges(servers, volume, revision(volume, first), first, revision(volume, second), second);
                 List<Row> newer = newer(volume, first, second);
@@ -186,7 +190,7 @@ public final class CopyReconciler {
                     to.status().getCompactionRevision(), second);
         }
         if (differences.isEmpty()) return;
-        // A file that was stored again after the vacuum is a lost write, not a deletion.
+        // A file stored again after the vacuum is a lost write, not a deletion.
         List<Row> storedAgain = tombstones.isEmpty() ? List.of()
                 : files.storedAfter(volume, differences.removed(), tombstones.get().vacuumEpochNanos(), first);
         List<Row> missing = Stream.concat(differences.missing().stream(), storedAgain.stream()).toList();

@@ -20,16 +20,18 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds the files that have the same length in two replicas, but other data: an overwrite reached only one of them. Both servers read the
- * checksums of those groups of files whose hashes differ. Safe for all threads.
+ * Finds files that have the same length but different data in two replicas, because an overwrite reached only one of
+ * them. Both servers read checksums only for the file groups whose hashes differ. Thread-safe.
  */
 record DataComparison(VolumeServers servers, VolumeDigests digests, VolumeId volume) {
-    /** Limit; another comparison finds the rest. */
+    /** Maximum per comparison; the next one finds the rest. */
     private static final int MAX_ROWS = 100_000;
 
     private record File(long entry, int checksum) {}
 
-    /** The differing files. Empty if a server does not know the checksums, as those of SeaweedFS. */
+    /**
+     * Returns the files that differ. Returns an empty list if a server does not provide checksums, as with SeaweedFS.
+     */
     List<Row> between(ServerAddress first, ServerAddress second) throws StepFailedException {
         Optional<VolumeDigestMessage> one = digests.message(volume, first, true);
         Optional<VolumeDigestMessage> other = digests.message(volume, second, true);
@@ -44,7 +46,7 @@ record DataComparison(VolumeServers servers, VolumeDigests digests, VolumeId vol
                 File here = files.get(key);
                 if (here == null) return;
                 boolean differs = IndexEntry.bodyBytes(here.entry) == IndexEntry.bodyBytes(there.entry)
-                        // Old records hold the checksum in another form.
+                        // Old records store the checksum in a legacy format.
                         && !NeedleChecksum.matches(here.checksum, there.checksum) && !NeedleChecksum.matches(there.checksum, here.checksum);
                 if (differs) found.add(new Row(key, here.entry, there.entry));
             });

@@ -5,12 +5,12 @@ import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.NeedleIndex;
 
 /**
- * Counts the files that the first of two replicas has and the second does not. Files that were deleted in the second do
- * not count, because the deletion is newer. Pure.
+ * Counts the files that the first of two replicas has and the second does not. Files deleted in the second are not
+ * counted, because the deletion is newer. Immutable.
  *
- * @param onlyInFirst files that are missing in the second
- * @param otherLength files with another length there
- * @param example key of one of them
+ * @param onlyInFirst number of files missing from the second replica
+ * @param otherLength number of files with a different length in the second replica
+ * @param example the key of one such file
  */
 record IndexDifference(long onlyInFirst, long otherLength, NeedleKey example) {
     static IndexDifference between(NeedleIndex first, NeedleIndex second) {

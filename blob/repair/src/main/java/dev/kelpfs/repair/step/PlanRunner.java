@@ -16,26 +16,34 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the steps of a plan, several at a time, with a limit on copies to one server. */
+/** Runs a plan's steps concurrently, with a limit on concurrent copies to each server. */
 public final class PlanRunner {
     private static final Logger LOG = LoggerFactory.getLogger(PlanRunner.class);
 
     private final StepRunner runner;
     private final Limits limits;
 
-    /** Limits on concurrent steps. */
+    /** Concurrency limits. */
     public record Limits(int steps, int copiesPerServer) {
         public Limits {
             if (steps < 1 || copiesPerServer < 1) throw new IllegalArgumentException("limits must be positive");
         }
     }
 
-    /** Receives the progress, from several threads. */
+    /** Receives progress events, possibly from several threads. */
     public interface Observer {
-        /** @param cancellation breaks off its copying */
+        /**
+         * Called when a step starts.
+         *
+         * @param cancellation cancels the step's copy
+         */
         void begun(VolumeStep step, Cancellation cancellation);
 
-        /** @param bytes how many were copied since the step has begun */
+        /**
+         * Reports a step's progress.
+         *
+         * @param bytes total bytes copied so far
+         */
         void progress(VolumeStep step, long bytes);
 
         void ended(Outcome outcome);
@@ -44,7 +52,7 @@ public final class PlanRunner {
     /**
      * The result of a step.
      *
-     * @param text the result, or the error
+     * @param text the result or error message
      */
     public record Outcome(VolumeStep step, boolean done, String text) {}
 
@@ -54,17 +62,21 @@ public final class PlanRunner {
     }
 
     /**
-     * Runs the steps and returns when all have ended. A failed step does not stop the others.
+     * Runs the steps and returns when all have finished. A failed step does not stop the others.
      *
-     * @param mayGoOn called before each step and each deletion; if false, none is started
-     * @return in the order of the steps
-     * @throws InterruptedException if this thread is interrupted; running calls are cancelled then
+     * @param mayContinue checked before each step and each deletion, which is skipped if it returns false
+     * @return the outcomes, in step order
+     * @throws InterruptedException if this thread is interrupted, in which case in-flight calls are cancelled
      */
     public List<Outcome> run(List<? extends VolumeStep> steps, BooleanSupplier mayGoOn, Observer observer) throws InterruptedException {
         return run(steps, _ -> true, mayGoOn, observer);
     }
 
-    /** The same. @param mayBegin called before each step; those for which it is false are left out of the outcomes */
+    /**
+     * Like {@link #run(List, BooleanSupplier, Observer)}, but with a per-step filter.
+     *
+     * @param mayStart checked before each step; steps for which it returns false are omitted from the outcomes
+     */
     public List<Outcome> run(
             List<? extends VolumeStep> steps, Predicate<VolumeStep> mayBegin, BooleanSupplier mayGoOn, Observer observer)
             throws InterruptedException {
@@ -105,7 +117,7 @@ public final class PlanRunner {
         }
     }
 
-    /** The servers that work on a step. */
+    /** Returns the ids of the servers involved in a step. */
     private static String servers(VolumeStep step) {
         return switch (step) {
             case VolumeStep.Add add -> add.source().server().id() + " " + add.target().id();
@@ -115,7 +127,7 @@ public final class PlanRunner {
         };
     }
 
-    /** Id of the server that receives data. */
+    /** Returns the id of the server that receives data. */
     private static Optional<String> target(VolumeStep step) {
         return switch (step) {
             case VolumeStep.Add add -> Optional.of(add.target().id());
@@ -124,7 +136,11 @@ public final class PlanRunner {
         };
     }
 
-    /** @param silent the first failure with a pair of servers of which one did not respond, by their ids */
+    /**
+     * Runs one step.
+     *
+     * @param unreachable the first failure for each server pair in which a server did not respond, keyed by their ids
+     */
     private Outcome run(VolumeStep step, BooleanSupplier mayGoOn, Observer observer, Map<String, String> silent) {
         Outcome outcome;
         String failure = silent.get(servers(step));

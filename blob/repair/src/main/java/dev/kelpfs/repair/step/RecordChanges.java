@@ -18,15 +18,16 @@ import io.grpc.StatusRuntimeException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Changes single files of two replicas that were compared. A file that a client has changed since is left alone, so that no newer write is
- * lost; the next comparison sees it. Only servers of SeaweedFS cannot check that. Used by one thread.
+ * Applies per-file changes to two replicas that were compared. A file that a client has modified since is left
+ * unchanged, so that no newer write is lost; the next comparison picks it up. SeaweedFS servers cannot perform this
+ * check. Not thread-safe.
  *
- * @param firstRevision how often the first replica was vacuumed when its index was read
+ * @param firstRevision the first replica's compaction revision when its index was read
  */
 record RecordChanges(
         VolumeServers servers, VolumeId volume, int firstRevision, ServerAddress first, int secondRevision, ServerAddress second) {
 
-    /** Copies a file of the first replica. */
+    /** Copies a file from the first replica to the second. */
     void storeInSecond(Row row) throws StepFailedException {
         int bodyBytes = IndexEntry.bodyBytes(row.first());
         ReadNeedleBlobRequest read = ReadNeedleBlobRequest.newBuilder()
@@ -63,7 +64,11 @@ record RecordChanges(
                 .setVolumeId(volume.bits()).setKey(row.keyBits()).setExpectedRevision(revision).setExpectedEntry(entry);
     }
 
-    /** @return false if the server does not know the call */
+    /**
+     * Applies a conditional record change.
+     *
+     * @return false if the server does not support the call
+     */
     private boolean isDone(String what, Row row, ServerAddress server, RecordChange change) throws StepFailedException {
         try {
             VolumesGrpc.newBlockingStub(servers.channels().to(server))

@@ -22,8 +22,8 @@ import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 
 /**
- * A snapshot of the index of one replica, read from its server into off-heap memory: about 19 bytes for each file. Used
- * by one thread.
+ * A snapshot of one replica's index, fetched from its server into off-heap memory (about 19 bytes per file). Not
+ * thread-safe.
  */
 final class RemoteIndex implements AutoCloseable {
     /** Accepts any compaction revision. */
@@ -63,8 +63,8 @@ final class RemoteIndex implements AutoCloseable {
     }
 
     /**
-     * The same for the shards of an erasure-coded volume: all files that it had when it was encoded, those marked as deleted that were
-     * deleted since. The caller closes it.
+     * Fetches the index of an erasure-coded volume: all files it had when encoded, with later deletions marked. The
+     * caller must close it.
      */
     static NeedleIndex ofShards(VolumeServers servers, VolumeName volume, ServerAddress holder, RandomGenerator random)
             throws StepFailedException {
@@ -84,7 +84,7 @@ final class RemoteIndex implements AutoCloseable {
         }
     }
 
-    /** Keys of the files that were deleted from an erasure-coded volume since it was coded, as one of its servers knows them. */
+    /** Returns the keys deleted from an erasure-coded volume since it was encoded, according to one of its servers. */
     static List<Long> deletedInShards(VolumeServers servers, VolumeName volume, ServerAddress holder) throws StepFailedException {
         List<Long> keys = new ArrayList<>();
         servers.ask("send the deletion journal of volume " + volume.id(), holder, VolumeServers.LONG, stub -> {
@@ -126,7 +126,7 @@ final class RemoteIndex implements AutoCloseable {
         return server;
     }
 
-    /** The status of the replica, just before its index was read. */
+    /** Returns the replica's status from just before its index was read. */
     ReadVolumeFileStatusResponse status() {
         return status;
     }
@@ -135,7 +135,7 @@ final class RemoteIndex implements AutoCloseable {
         return index;
     }
 
-    /** The keys of files that were deleted before the last vacuum of the replica; empty if its server does not know them. */
+    /** Returns the keys deleted before the replica's last vacuum, or empty if its server does not know them. */
     Optional<Tombstones> tombstones(VolumeServers servers, VolumeId volume) throws StepFailedException {
         int revision = status.getCompactionRevision();
         if (revision == 0) return Optional.of(Tombstones.NONE);

@@ -15,14 +15,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** The files of single replicas: lists and deletes them. Safe for all threads. */
+/** Lists and deletes the files in individual replicas. Thread-safe. */
 public final class ReplicaFiles {
     private static final int MAX_KEYS_PER_DELETE = 10_000;
 
     private final VolumeServers servers;
     private final RandomGenerator random;
 
-    /** @param random safe for all threads */
+    /**
+     * Creates the client.
+     *
+     * @param random must be thread-safe
+     */
     public ReplicaFiles(RpcChannels channels, RandomGenerator random) {
         this(new VolumeServers(channels), random);
     }
@@ -32,16 +36,24 @@ public final class ReplicaFiles {
         this.random = random;
     }
 
-    /** Selects and receives files. */
+    /** Filters and receives files. */
     public interface Visitor {
-        /** Whether to visit the file; only then its time is requested from the server. */
+        /** Returns whether to visit the file. Timestamps are fetched from the server only for such files. */
         boolean isWanted(long keyBits);
 
-        /** @param bodyBytes length of the record's body */
+        /**
+         * Visits a file.
+         *
+         * @param bodyBytes length of the record body
+         */
         void visit(NeedleKey key, int bodyBytes);
     }
 
-    /** Visits the wanted files that were stored before a time. @return how many files the replica has, wanted or not */
+    /**
+     * Visits the wanted files that were stored before the given time.
+     *
+     * @return the total number of files in the replica, wanted or not
+     */
     public long forEachStoredBefore(VolumeId volume, ServerAddress server, Instant storedBefore, Visitor visitor)
             throws StepFailedException {
         List<long[]> wanted = new ArrayList<>();
@@ -60,7 +72,11 @@ public final class ReplicaFiles {
         return all[0];
     }
 
-    /** The time at which a file was stored in a replica, in nanoseconds since the epoch. @param entry of its index */
+    /**
+     * Returns when a file was stored in a replica, in nanoseconds since the epoch.
+     *
+     * @param entry the file's index entry
+     */
     long storedNanos(VolumeId volume, long keyBits, long entry, ServerAddress server) throws StepFailedException {
         ReadNeedleMetaRequest request = ReadNeedleMetaRequest.newBuilder().setVolumeId(volume.bits()).setNeedleId(keyBits)
                 .setOffset(IndexEntry.offset(entry)).setSize(IndexEntry.bodyBytes(entry)).build();
@@ -68,7 +84,11 @@ public final class ReplicaFiles {
                 stub -> stub.readNeedleMeta(request)).getAppendAtNs();
     }
 
-    /** Those of some files that were stored in a replica after a time. @param rows the first entry of each is that of the replica */
+    /**
+     * Returns the given files that were stored in a replica after the given time.
+     *
+     * @param rows rows whose first entry belongs to this replica
+     */
     List<Row> storedAfter(VolumeId volume, List<Row> rows, long epochNanos, ServerAddress server) throws StepFailedException {
         List<Row> later = new ArrayList<>();
         for (Row row : rows) {
@@ -77,7 +97,7 @@ public final class ReplicaFiles {
         return later;
     }
 
-    /** Deletes files of one replica. Missing files are no error. */
+    /** Deletes files from one replica. Missing files are ignored. */
     public void delete(VolumeId volume, List<NeedleKey> keys, ServerAddress server) throws StepFailedException {
         for (int from = 0; from < keys.size(); from += MAX_KEYS_PER_DELETE) {
             BatchDeleteRequest.Builder request = BatchDeleteRequest.newBuilder().setSkipCookieCheck(true);

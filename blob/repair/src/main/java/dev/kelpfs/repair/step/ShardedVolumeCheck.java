@@ -26,26 +26,30 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
- * Compares a normal replica of a volume with its shards, if both exist: an encoding was interrupted, or a server was
- * down during it. One of them may be deleted only if the other has all its files. Safe for all threads.
+ * Compares a regular replica with the volume's shards when both exist, because encoding was interrupted or a server was
+ * down at the time. Either may be deleted only if the other has all of its files. Thread-safe.
  */
 public final class ShardedVolumeCheck {
     private final VolumeServers servers;
     private final RandomGenerator random;
 
-    /** @param random safe for all threads */
+    /**
+     * Creates the check.
+     *
+     * @param random must be thread-safe
+     */
     public ShardedVolumeCheck(RpcChannels channels, RandomGenerator random) {
         this.servers = new VolumeServers(channels);
         this.random = random;
     }
 
     /**
-     * Checks that normal replicas can be deleted: the shards have all their files, and all files could be read from them. What was
-     * deleted from a replica and not from the shards is deleted there first.
+     * Verifies that regular replicas can be deleted: the shards contain all their files, and all files can be read from
+     * the shards. Deletions that reached only a replica are applied to the shards first.
      *
-     * @param copies servers with a normal replica
+     * @param replicas the servers with a regular replica
      * @param holders all servers with shards
-     * @throws StepFailedException if the replicas must be kept; the message says why
+     * @throws StepFailedException with the reason if the replicas must be kept
      */
     public void requireAllInShards(
             VolumeId id, CollectionName collection, Collection<ServerAddress> copies, Collection<ServerAddress> holders)
@@ -83,10 +87,10 @@ public final class ShardedVolumeCheck {
     }
 
     /**
-     * Checks that shards can be deleted and created again from a plain copy: it has all their files, and none that was deleted from
-     * them.
+     * Verifies that the shards can be deleted and regenerated from a regular replica: it has all their files and none
+     * that were deleted from them.
      *
-     * @throws StepFailedException if they must be kept; the message says why
+     * @throws StepFailedException with the reason if the shards must be kept
      */
     public void requireAllInReplica(VolumeId id, CollectionName collection, ServerAddress plain, ServerAddress holder)
             throws StepFailedException {
@@ -100,7 +104,7 @@ public final class ShardedVolumeCheck {
         }
     }
 
-    /** Deletes from a plain copy, which allows that, what was deleted from the shards on some servers. */
+    /** Replays the deletions recorded by the given shard holders on a regular replica, which must accept deletions. */
     public void repeatDeletions(VolumeId id, CollectionName collection, Iterable<ServerAddress> holders, ServerAddress plain)
             throws StepFailedException {
         Set<Long> keys = new TreeSet<>();
@@ -111,7 +115,7 @@ public final class ShardedVolumeCheck {
         BatchDeleteResponse answer = servers.ask("delete files from volume " + id, plain, VolumeServers.LONG,
                 stub -> stub.batchDelete(request.build()));
         for (DeleteResult result : answer.getResultsList()) {
-            // 304 and 404: it is deleted already.
+            // 304 and 404 mean already deleted.
             if (result.getStatus() < 300 || result.getStatus() == 304 || result.getStatus() == 404) continue;
             throw new StepFailedException(plain + " failed to delete " + result.getFileId() + ": " + result.getError());
         }

@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 
-/** A step has failed. The message has the request, the server, its response, and what to do. */
+/** Thrown when a step fails. The message includes the request, the server, its response and a remedy. */
 public final class StepFailedException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -16,7 +16,7 @@ public final class StepFailedException extends Exception {
         super(message, cause);
     }
 
-    /** Whether a server did not respond, so that other steps with it would only wait, too. */
+    /** Returns whether a server did not respond, in which case other steps that involve it would also just time out. */
     public boolean isUnreachable() {
         if (!(getCause() instanceof StatusRuntimeException failed)) return false;
         Status.Code code = failed.getStatus().getCode();

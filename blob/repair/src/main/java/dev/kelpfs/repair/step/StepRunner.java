@@ -23,9 +23,9 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
-/** Runs single steps of a plan. Safe for all threads; steps for different volumes may run at the same time. */
+/** Runs individual steps of a plan. Thread-safe; steps for different volumes may run concurrently. */
 public final class StepRunner {
-    /** Number of comparisons, because equal replicas can look different during a write. */
+    /** Maximum number of comparisons, since in-sync replicas can appear to differ during a write. */
     private static final int COMPARISONS = 5;
     private static final int IDLE_SECONDS = 1;
 
@@ -35,14 +35,16 @@ public final class StepRunner {
     private final LongSupplier bytesPerSecond;
 
     /**
-     * @param random safe for all threads
-     * @param bytesPerSecond rate limit of one copy; 0 for that of the target server
+     * Creates a runner.
+     *
+     * @param random must be thread-safe
+     * @param bytesPerSecond rate limit per copy; 0 uses the target server's limit
      */
     public StepRunner(RpcChannels channels, RandomGenerator random, long bytesPerSecond) {
         this(channels, random, () -> bytesPerSecond);
     }
 
-    /** The same with a limit that may change. Each copy has the one from its beginning. */
+    /** Creates a runner with a variable rate limit. Each copy uses the limit in effect when it starts. */
     public StepRunner(RpcChannels channels, RandomGenerator random, LongSupplier bytesPerSecond) {
         this.servers = new VolumeServers(channels);
         this.digests = new VolumeDigests(channels, random);
@@ -53,17 +55,21 @@ public final class StepRunner {
     /**
      * Runs a step.
      *
-     * @param mayGoOn called before a replica is deleted; false if the admin lock is lost. The copying before may have taken hours, and
-     *     another administrator may have deleted the other replica since
-     * @param progress called with the number of bytes that the target has
-     * @return the result, for messages
-     * @throws StepFailedException if it failed; the existing replicas are kept
+     * @param mayContinue checked before a replica is deleted; false if the admin lock is lost. The preceding copy may
+     *     have taken hours, and another administrator may have deleted the other replica since
+     * @param progress called with the number of bytes the target has received
+     * @return a human-readable result
+     * @throws StepFailedException on failure; existing replicas are kept
      */
     public String run(VolumeStep step, BooleanSupplier mayGoOn, LongConsumer progress) throws StepFailedException {
         return run(step, mayGoOn, progress, new Cancellation());
     }
 
-    /** The same. @param cancellation breaks off the copying; then the step fails, unless the copy was complete already */
+    /**
+     * Runs a cancellable step.
+     *
+     * @param cancellation cancels the copy, which fails the step unless the copy had already completed
+     */
     String run(VolumeStep step, BooleanSupplier mayGoOn, LongConsumer progress, Cancellation cancellation) throws StepFailedException {
         return switch (step) {
             case VolumeStep.Add add -> add(add, progress, cancellation);
@@ -81,8 +87,8 @@ public final class StepRunner {
     }
 
     /**
-     * Moves a replica. It is read-only meanwhile, so that the new one misses no writes. If this process crashes, both
-     * remain, and {@code volume.fix.replication} removes the read-only one.
+     * Moves a replica. It is read-only during the move, so that the new replica misses no writes. If this process
+     * crashes, both remain, and {@code volume.fix.replication} removes the read-only one.
      */
     private String move(VolumeStep.Move step, BooleanSupplier mayGoOn, LongConsumer progress, Cancellation cancellation)
             throws StepFailedException {
@@ -109,7 +115,7 @@ public final class StepRunner {
         return "moved volume " + volume + " from " + source + " to " + target + ": " + digest;
     }
 
-    /** Undoes a move: makes the source writable again and deletes the copy on the target. */
+    /** Rolls back a move: deletes the replica on the target and makes the source writable again. */
     private void undo(VolumeId volume, ServerAddress source, ServerAddress target, boolean writable, BooleanSupplier mayGoOn,
             StepFailedException cause) {
         try {
@@ -140,14 +146,18 @@ public final class StepRunner {
             return catchUp(volume, source, target, lastAppend);
         } catch (StepFailedException failed) {
             if (!cancellation.isCancelled() || !isOn(volume, target)) throw failed;
-            // The copy was complete before it could be broken off, and may lack what was written since.
+            // The copy completed before it could be cancelled, and may be missing later writes.
             CopyReconciler.Result result = reconciler.reconcile(volume, List.of(source, target), CopyReconciler.Mode.RECONCILE);
             if (!result.equal()) throw new StepFailedException(result.text());
             return digests.of(volume, target);
         }
     }
 
-    /** @return when the last record was appended to the copy */
+    /**
+     * Consumes the copy's progress stream.
+     *
+     * @return the append time of the last record copied
+     */
     private static long receive(Iterator<VolumeCopyResponse> news, LongConsumer progress) {
         long last = 0;
         while (news.hasNext()) {
@@ -158,14 +168,15 @@ public final class StepRunner {
         return last;
     }
 
-    /** Applies the changes since the copy to the new replica, until both are equal. */
+    /** Applies the changes made since the copy to the new replica until both are in sync. */
     private VolumeDigest catchUp(VolumeId volume, ServerAddress source, ServerAddress target, long sinceEpochNanos)
             throws StepFailedException {
         VolumeTailReceiverRequest request = VolumeTailReceiverRequest.newBuilder()
                 .setVolumeId(volume.bits()).setSourceVolumeServer(source.withBothPorts()).setSinceNs(sinceEpochNanos)
                 .setIdleTimeoutSeconds(IDLE_SECONDS).build();
         for (int comparison = 0;; comparison++) {
-            // Files only grow, so equal lengths show that nothing was changed since the copy, not even to data of the same length.
+            // Data files are append-only, so equal sizes prove that nothing has changed since the copy, not even a
+            // same-length overwrite.
             boolean complete = comparison > 0 || datBytes(volume, source) == datBytes(volume, target);
             VolumeDigest there = digests.of(volume, source);
             VolumeDigest here = digests.of(volume, target);
@@ -189,7 +200,7 @@ public final class StepRunner {
         for (VolumeReplica kept : step.kept()) {
             ServerAddress other = kept.server().address();
             if (VolumeDigest.areEqual(digests.ofCopies(volume, List.of(surplus, other)))) continue;
-            // A server that was killed may have stored a file that has not reached the others.
+            // A server that was killed may have stored a file that never reached the others.
             reconciler.addLacking(volume, surplus, other);
             compare(volume, surplus, other);
         }
@@ -208,7 +219,11 @@ public final class StepRunner {
         servers.ask("delete volume " + volume, server, VolumeServers.LONG, stub -> stub.volumeDelete(request));
     }
 
-    /** @throws StepFailedException if the surplus replica has a file that the other neither has nor has deleted */
+    /**
+     * Checks that the surplus replica is safe to delete.
+     *
+     * @throws StepFailedException if it has a file that the kept replica has neither stored nor deleted
+     */
     private void compare(VolumeId volume, ServerAddress surplus, ServerAddress kept) throws StepFailedException {
         CopyReconciler.Lacking lacking = reconciler.lacking(volume, surplus, kept);
         if (lacking.count() == 0) return;

@@ -21,22 +21,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * Requests the digests of volumes from their servers. Servers of SeaweedFS have none, so their index files are
- * read: 16 bytes for each change since the last vacuum. Safe for all threads.
+ * Fetches volume digests from volume servers. SeaweedFS servers have no digests, so their index files are read instead,
+ * at 16 bytes per change since the last vacuum. Thread-safe.
  */
 public final class VolumeDigests {
     private final RpcChannels channels;
     private final VolumeServers servers;
     private final RandomGenerator random;
 
-    /** @param random safe for all threads */
+    /**
+     * Creates the client.
+     *
+     * @param random must be thread-safe
+     */
     public VolumeDigests(RpcChannels channels, RandomGenerator random) {
         this.channels = channels;
         this.servers = new VolumeServers(channels);
         this.random = random;
     }
 
-    /** The digests of all volumes of a server; empty if it is a server of SeaweedFS, or does not respond. */
+    /** Returns the digests of all volumes on a server, or empty if it is a SeaweedFS server or does not respond. */
     public Optional<Map<VolumeId, VolumeDigest>> ofAll(ServerAddress server) {
         try {
             servers.requireResponse(server);
@@ -52,9 +56,9 @@ public final class VolumeDigests {
     }
 
     /**
-     * The digest of one copy; its data hash may be missing.
+     * Returns the digest of one replica, possibly without its data hash.
      *
-     * @throws StepFailedException if the server does not have the volume, or does not respond
+     * @throws StepFailedException if the server does not have the volume or does not respond
      */
     public VolumeDigest of(VolumeId volume, ServerAddress server) throws StepFailedException {
         Optional<VolumeDigestMessage> known = message(volume, server, false);
@@ -65,8 +69,8 @@ public final class VolumeDigests {
     }
 
     /**
-     * The digests of several copies. If they agree otherwise, each has its data hash, for which its server may have to read the checksums
-     * of all files; servers of SeaweedFS have none.
+     * Returns the digests of several replicas. If they otherwise match, data hashes are fetched as well, which may
+     * require a server to read the checksums of all files. SeaweedFS servers have no data hashes.
      */
     List<VolumeDigest> ofCopies(VolumeId volume, List<ServerAddress> copies) throws StepFailedException {
         List<VolumeDigest> found = new ArrayList<>();
@@ -80,7 +84,11 @@ public final class VolumeDigests {
         return found;
     }
 
-    /** @return empty if the server does not know the call */
+    /**
+     * Fetches a replica's digest message.
+     *
+     * @return the message, or empty if the server does not support the call
+     */
     Optional<VolumeDigestMessage> message(VolumeId volume, ServerAddress server, boolean requireDataHash) throws StepFailedException {
         VolumeDigestsRequest request =
                 VolumeDigestsRequest.newBuilder().addVolumeIds(volume.bits()).setRequireDataHash(requireDataHash).build();

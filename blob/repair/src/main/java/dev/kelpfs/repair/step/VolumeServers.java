@@ -12,21 +12,21 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Calls to volume servers. Safe for all threads; every call blocks, but never beyond its deadline. */
+/** Client for volume server RPCs. Thread-safe; every call blocks, but never past its deadline. */
 public record VolumeServers(RpcChannels channels) {
-    /** For calls that only ask something. */
+    /** Deadline for simple queries. */
     public static final Duration SHORT = Duration.ofSeconds(30);
-    /** For calls about single files, of which there may be millions. The server has just answered other calls. */
+    /** Deadline for per-file calls, of which there may be millions. The server has just responded to other calls. */
     static final Duration FILE = Duration.ofSeconds(20);
     private static final Duration ANSWER = Duration.ofSeconds(10);
-    /** For calls that move the data of a volume. */
+    /** Deadline for calls that transfer volume data. */
     public static final Duration LONG = Duration.ofHours(24);
 
     /**
-     * Asks one server. Unless the call is about a single file, it must show before that it answers at all.
+     * Calls one server. Except for per-file calls, first checks that the server is responsive.
      *
-     * @param what the operation, for the message: {@code copy volume 3}
-     * @throws StepFailedException if it refuses or does not respond in time
+     * @param what the operation, for the error message, such as {@code copy volume 3}
+     * @throws StepFailedException if the server rejects the call or does not respond in time
      */
     public <A> A ask(String what, ServerAddress server, Duration longest, Function<VolumeServerBlockingStub, A> call)
             throws StepFailedException {
@@ -39,7 +39,11 @@ public record VolumeServers(RpcChannels channels) {
         }
     }
 
-    /** @throws StatusRuntimeException if a server does not answer within ten seconds */
+    /**
+     * Checks that a server is responsive.
+     *
+     * @throws StatusRuntimeException if it does not respond within ten seconds
+     */
     public void requireResponse(ServerAddress server) {
         try {
             VolumeServerGrpc.newBlockingStub(channels.to(server))

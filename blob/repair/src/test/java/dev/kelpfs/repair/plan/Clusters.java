@@ -13,11 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Clusters for tests, in few words. */
+/** Concise factory methods for test clusters. */
 final class Clusters {
     private Clusters() {}
 
-    /** @param place data center, rack and name, as in {@code 1.2.a}; the name is the host too */
+    /**
+     * Creates a server.
+     *
+     * @param place data center, rack and name, as in {@code 1.2.a}; the name is also the host
+     */
     static StorageServer server(String place, long free) {
         String[] parts = place.split("\\.");
         return new StorageServer(
@@ -29,7 +33,7 @@ final class Clusters {
         return Stream.of(places).map(place -> server(place, 5)).toList();
     }
 
-    /** A copy with so many files, written at that second. */
+    /** Creates a replica with the given file count and modification time in seconds. */
     static VolumeReplica copy(StorageServer server, long files, long modified) {
         return new VolumeReplica(server, DiskType.HDD, files * 100, files, 0, false, 0, modified, false);
     }

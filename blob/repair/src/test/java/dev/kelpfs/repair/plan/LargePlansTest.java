@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Plans for a thousand servers in ten racks. {@code -Dkelp.volumes=1000000} sets the number of volumes, of which each has two copies or
- * more in different racks; the time of each plan is printed.
+ * Plans for a thousand servers in ten racks and prints the duration of each plan. {@code -Dkelp.volumes=1000000} sets
+ * the number of volumes, each of which has at least two replicas in different racks.
  */
 class LargePlansTest {
     private static final int VOLUMES = Integer.getInteger("kelp.volumes", 20_000);
@@ -34,7 +34,7 @@ class LargePlansTest {
         return IntStream.range(0, SERVERS).mapToObj(i -> Clusters.server("1." + i % RACKS + ".s" + i, slots)).toList();
     }
 
-    /** The volumes on these servers; each copy lies in the rack after that of the copy before. */
+    /** Places the volumes on the given servers, with each replica one rack after the previous one. */
     private static ClusterView cluster(List<StorageServer> servers, int used) {
         List<ReplicatedVolume> volumes = new ArrayList<>();
         for (int id = 1; id <= VOLUMES; id++) {

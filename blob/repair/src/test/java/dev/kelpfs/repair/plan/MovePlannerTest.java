@@ -48,7 +48,7 @@ class MovePlannerTest {
         assertThat(MovePlanner.balance(cluster, _ -> true)).isEmpty();
     }
 
-    /** As after -max was lowered. */
+    /** For example, after -max was lowered. */
     @Test
     void aServerWithTooManyVolumesFillsNoneThatIsFull() {
         StorageServer over = server("a", "r1", 2, 5);
@@ -98,7 +98,7 @@ class MovePlannerTest {
         assertThat(MovePlanner.evacuate(cluster, leaving, _ -> true)).singleElement().isInstanceOf(VolumeStep.Trim.class);
     }
 
-    /** Two volumes with one number, from two clusters that were joined: each has the only copy of its files. */
+    /** Two volumes share an id after two clusters were merged; each holds the only copy of its files. */
     @Test
     void evacuationKeepsCopiesThatContradictEachOther() {
         StorageServer leaving = server("a", "r1", 10, 1);

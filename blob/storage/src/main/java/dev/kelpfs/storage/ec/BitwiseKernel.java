@@ -5,21 +5,21 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Multiplies eight bytes at a time by shifts and exclusive ors of {@code long}s. The loops are simple, so that the JIT
- * compiler uses vector instructions. An output is computed from the highest bit of its factors to the lowest: it is
- * doubled, then the inputs whose factor has the bit are added. Three times as fast as tables for long inputs, slower
- * for short ones.
+ * Multiplies eight bytes at a time using shifts and XORs on {@code long}s. The loops are kept simple so that the JIT
+ * compiler vectorizes them. Each output is computed from the highest coefficient bit to the lowest: double it, then add
+ * the inputs whose coefficient has that bit set. Three times faster than lookup tables for long inputs, but slower for
+ * short ones.
  */
 final class BitwiseKernel implements MatrixKernel {
-    /** Inputs and sum of a block fit into the L1 cache. */
+    /** Sized so that a block's inputs and sum fit in the L1 cache. */
     private static final int BLOCK_LONGS = 128;
 
     private static final int BLOCK_BYTES = BLOCK_LONGS * Long.BYTES;
     private static final long HIGH_BITS = 0x8080_8080_8080_8080L;
-    /** Reduces a byte that overflows when it is doubled. */
+    /** Reduces a byte that overflows when doubled. */
     private static final long POLYNOMIAL = 0x1d1d_1d1d_1d1d_1d1dL;
 
-    /** For each row and bit, the columns whose factor has this bit. */
+    /** For each row and bit, the columns whose coefficient has that bit set. */
     private final int[][][] columns;
 
     BitwiseKernel(CodingMatrix matrix) {
@@ -51,7 +51,9 @@ final class BitwiseKernel implements MatrixKernel {
         }
     }
 
-    /** One loop for each number of inputs, because an inner loop over them would prevent vector instructions. */
+    /**
+     * Uses a specialized loop for each input count, because an inner loop over the inputs would prevent vectorization.
+     */
     private static void doubleAndAdd(long[] sum, long[][] block, int[] added) {
         int next = switch (added.length) {
             case 0 -> {

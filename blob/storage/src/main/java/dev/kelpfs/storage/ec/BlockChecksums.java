@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** Computes the CRC-32C of each block of a shard, from bytes in order. Used by one thread. */
+/** Computes the CRC-32C of each block of a shard from sequential input. Not thread-safe. */
 final class BlockChecksums {
     private static final int WINDOW_BYTES = 64 << 10;
 
@@ -14,7 +14,11 @@ final class BlockChecksums {
     private final CRC32C crc = new CRC32C();
     private long seen;
 
-    /** @param bytes length of the shard */
+    /**
+     * Creates an accumulator.
+     *
+     * @param bytes the length of the shard
+     */
     BlockChecksums(long bytes, int blockBytes) {
         this.blockBytes = blockBytes;
         this.checksums = new int[Math.toIntExact(Math.ceilDiv(bytes, blockBytes))];
@@ -44,7 +48,7 @@ final class BlockChecksums {
         }
     }
 
-    /** The checksums of all blocks, after all bytes were added. */
+    /** Returns the checksums of all blocks. Call after all bytes have been added. */
     int[] all() {
         return checksums;
     }

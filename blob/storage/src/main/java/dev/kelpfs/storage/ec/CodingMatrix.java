@@ -4,7 +4,7 @@ import dev.kelpfs.core.ShardRatio;
 import java.util.Arrays;
 
 /**
- * A matrix over {@link GaloisField}, and the matrices for computing shards from others. Immutable; pure.
+ * An immutable matrix over {@link GaloisField}, with factories for the matrices that compute shards from other shards.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Parity.
  */
@@ -16,8 +16,8 @@ final class CodingMatrix {
     }
 
     /**
-     * One row for each shard: its factors of the data shards. The first rows are the identity, the others give parity. Any
-     * {@code ratio.data()} of the rows can be inverted.
+     * Returns the encoding matrix, with one row of data shard coefficients per shard. The first rows form the identity
+     * and the rest produce parity. Any {@code ratio.data()} rows form an invertible matrix.
      */
     static CodingMatrix ofAllShards(ShardRatio ratio) {
         int[][] powers = new int[ratio.total()][ratio.data()];
@@ -40,7 +40,7 @@ final class CodingMatrix {
         return rows[row][column];
     }
 
-    /** Returns a matrix of these rows, in this order. */
+    /** Returns a matrix of the given rows, in the given order. */
     CodingMatrix select(int[] wanted) {
         int[][] selected = new int[wanted.length][];
         for (int i = 0; i < wanted.length; i++) selected[i] = rows[wanted[i]];
@@ -57,7 +57,11 @@ final class CodingMatrix {
         return new CodingMatrix(product);
     }
 
-    /** Inverts the matrix (Gauss-Jordan elimination). @throws ArithmeticException if it is singular */
+    /**
+     * Inverts the matrix (Gauss-Jordan elimination).
+     *
+     * @throws ArithmeticException if it is singular
+     */
     CodingMatrix inverted() {
         int size = rows.length;
         int[][] left = new int[size][];

@@ -16,21 +16,21 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The deletions of an erasure-coded volume since it was encoded: a file beside the shards with keys of 8 bytes. Each
- * directory with shards has one; a deletion in any of them counts. Safe for all threads.
+ * Records the deletions in an erasure-coded volume since it was encoded, as a file of 8-byte keys next to the shards.
+ * Each directory with shards has its own journal file, and a deletion in any of them applies. Thread-safe.
  *
- * <p>Source: docs/protocol/erasure-coding.md, Index and journal of shards.
+ * <p>Source: docs/protocol/erasure-coding.md, Shard index and journal.
  */
 final class DeletionJournal {
     private final Disk disk;
 
-    /** Guarded by this, as all below. */
+    /** Guarded by {@code this}, as are all fields below. */
     @GuardedBy("this")
     private final LongSet keys = new LongSet();
     @GuardedBy("this")
     private final Set<Path> written = new LinkedHashSet<>();
 
-    /** True if a file may lack keys, because a write has failed. */
+    /** True if a file may be missing keys because a write failed. */
     @GuardedBy("this")
     private boolean isBehind;
 
@@ -39,9 +39,9 @@ final class DeletionJournal {
     }
 
     /**
-     * Loads the keys of existing journals, and writes all keys to {@code own} from now on.
+     * Loads the keys from existing journals and writes all keys to {@code own} from now on.
      *
-     * @param found files that may exist
+     * @param found journal files that may exist
      */
     synchronized void join(Path own, Collection<Path> found) throws IOException {
         if (written.contains(own)) return;
@@ -65,10 +65,11 @@ final class DeletionJournal {
     }
 
     /**
-     * Records deletions durably in every file.
+     * Durably records deletions in every journal file.
      *
-     * @return how many were new
-     * @throws IOException if a file could not be written; the keys count as deleted all the same, and the next call writes them again
+     * @return the number of new deletions
+     * @throws IOException if a file could not be written; the keys still count as deleted, and the next call writes
+     *     them again
      */
     synchronized int add(long[] deleted) throws IOException {
         List<Long> fresh = new ArrayList<>();
@@ -102,14 +103,14 @@ final class DeletionJournal {
     private void append(Path path, ByteBuffer rows) throws IOException {
         boolean fresh = !disk.exists(path);
         try (DiskFile file = disk.open(path, Open.CREATE)) {
-            // Overwrites an incomplete key that a crash may have left at the end.
+            // Overwrite any partial key that a crash left at the end.
             file.write(rows, file.size() / Long.BYTES * Long.BYTES);
             file.sync();
         }
         if (fresh) StagedFile.syncDirectoryOf(disk, path);
     }
 
-    /** The keys in a file; none if it is missing. */
+    /** Returns the keys in a file, or none if it does not exist. */
     static long[] read(Disk disk, Path path) throws IOException {
         try (DiskFile file = disk.open(path, Open.READ)) {
             ByteBuffer rows = ByteBuffer.allocate(Math.toIntExact(file.size() / Long.BYTES * Long.BYTES));

@@ -8,13 +8,17 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Runs blocking disk work for virtual threads on the threads of the disk, because a virtual thread that waits for a
+ * Offloads blocking disk work from virtual threads to the disk's thread pool, because a virtual thread that waits for a
  * disk blocks its carrier thread.
  */
 final class DiskTask {
     private DiskTask() {}
 
-    /** @throws IOException if the work fails, or the queue of the disk is full */
+    /**
+     * Runs the work and waits for its result.
+     *
+     * @throws IOException if the work fails or the disk's queue is full
+     */
     static <T> T run(Executor diskThreads, Callable<T> work) throws IOException {
         FutureTask<T> task = new FutureTask<>(work);
         if (Thread.currentThread().isVirtual()) {
@@ -32,7 +36,7 @@ final class DiskTask {
                 try {
                     return task.get();
                 } catch (InterruptedException later) {
-                    // Keeps waiting, because the work uses a buffer that the caller frees.
+                    // Keep waiting, because the task uses a buffer that the caller frees.
                     interrupted = true;
                 } catch (ExecutionException failed) {
                     if (failed.getCause() instanceof IOException io) throw io;

@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Converts shards back into a normal volume. The volume is built in a temporary directory. Files that were deleted
- * since the encoding are deleted there as in any volume, with a marker in the data file, so that rebuilding the index
- * does not restore them. Used by one thread.
+ * Converts shards back to a regular volume, which is built in a temporary directory. Files deleted since encoding are
+ * deleted in the usual way, with a marker in the data file, so that rebuilding the index does not resurrect them. Not
+ * thread-safe.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Decoding.
  */
@@ -45,10 +45,10 @@ final class EcDecoder {
     }
 
     /**
-     * Writes the files of the volume, which is not mounted. The shards are kept.
+     * Writes the volume's files without mounting it. The shards are kept.
      *
-     * @return number of its files; if 0, nothing is written, because all files were deleted
-     * @throws IOException if the disk failed, a shard cannot be read, or it was cancelled; nothing is written then
+     * @return the number of live files; if 0, nothing is written
+     * @throws IOException on a disk error, an unreadable shard or cancellation, in which case nothing is written
      */
     long decode() throws IOException {
         long[] live = {0};
@@ -60,7 +60,7 @@ final class EcDecoder {
                     IndexEntry.offset(entry) + volume.parameters().version().recordBytes(IndexEntry.bodyBytes(entry)));
         });
         if (live[0] == 0) return 0;
-        // The whole file if its length is known, because deletion markers may follow the last live record.
+        // Use the full length if known, because deletion markers may follow the last live record.
         long datBytes = Math.max(end[0], volume.parameters().datBytes());
         Path work = target.data().resolve("." + volume.name() + ".decoding");
         disk.deleteTree(work);
@@ -134,10 +134,10 @@ final class EcDecoder {
         }
     }
 
-    /** The data file is moved first, because without an index it is not mounted. */
+    /** Moves the files into place. The data file goes first, because it is not mounted without an index. */
     private void place(VolumeFiles from, VolumeFiles to) throws IOException {
         VolumeInfo info = VolumeInfoFile.read(disk, to.vif()).orElse(VolumeInfo.NONE);
-        // Removes the read-only mark, which was set for the encoding.
+        // Clear the read-only flag that was set for encoding.
         VolumeInfoFile.write(disk, to.vif(), info.withReadOnly(false, false, info.expireAtEpochSeconds()));
         disk.rename(from.dat(), to.dat());
         disk.syncDirectory(target.data());

@@ -5,10 +5,10 @@ import dev.kelpfs.storage.volume.VolumeContext;
 import java.nio.file.Path;
 
 /**
- * A data directory for erasure coding.
+ * A data directory as used by erasure coding.
  *
- * @param diskId its position among the directories of the server
- * @param index directory of index files; the data directory unless another one is configured
- * @param context context for opening volumes in it
+ * @param diskId its index among the server's directories
+ * @param index the directory for index files; defaults to the data directory
+ * @param context the context for opening volumes in it
  */
 public record EcDirectory(int diskId, Path data, Path index, DiskType diskType, VolumeContext context) {}

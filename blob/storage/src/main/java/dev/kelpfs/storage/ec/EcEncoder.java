@@ -22,10 +22,10 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Encodes a read-only volume into shards, beside its data file, which is kept. All files have temporary names until all
- * of them are synced. The volume info file is written last; it marks the shards as complete.
+ * Encodes a read-only volume into shards next to its data file, which is kept. All files have temporary names until
+ * every one is synced. The volume info file is written last and marks the shards as complete.
  *
- * <p>Source: docs/protocol/erasure-coding.md, Coding a volume.
+ * <p>Source: docs/protocol/erasure-coding.md, Encoding a volume.
  */
 final class EcEncoder {
     private static final int WINDOW_BYTES = 256 << 10;
@@ -46,13 +46,13 @@ final class EcEncoder {
     }
 
     /**
-     * Writes index, shards and checksums of a volume.
+     * Writes a volume's index, shards and checksums.
      *
-     * @param files where the index goes
-     * @param shards where each shard goes, with its checksums
-     * @param encodeEpochNanos current time; identifies this run
-     * @throws IOException if the volume is writable or unmounted, the disk failed, or this was cancelled; all shards
-     *     are deleted then
+     * @param files the destination of the index
+     * @param shards the destination of each shard and its checksums
+     * @param encodeEpochNanos the current time, which identifies this run
+     * @throws IOException if the volume is writable or unmounted, on a disk error, or on cancellation; all shards are
+     *     then deleted
      */
     void encode(Volume volume, EcFiles files, Map<Integer, EcFiles> shards, long encodeEpochNanos, RandomGenerator random)
             throws IOException {
@@ -123,7 +123,7 @@ final class EcEncoder {
         }
     }
 
-    /** Reads from the data file, padded with zeros at its end. */
+    /** Reads from the data file, padding with zeros past its end. */
     private static void fill(DiskFile dat, long offset, byte[] target, int bytes) throws IOException {
         ByteBuffer buffer = ByteBuffer.wrap(target, 0, bytes);
         while (buffer.hasRemaining()) {

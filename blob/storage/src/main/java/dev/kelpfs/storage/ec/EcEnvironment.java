@@ -6,10 +6,10 @@ import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 
 /**
- * The dependencies of erasure coding.
+ * Dependencies for erasure coding.
  *
- * @param clock wall clock, for the ids of encoder runs
- * @param random safe for use by several threads
- * @param blocks block sizes of the format; smaller in tests
+ * @param clock wall clock, used for encoder run ids
+ * @param random must be thread-safe
+ * @param blocks the format's block sizes; smaller in tests
  */
 public record EcEnvironment(Disk disk, InstantSource clock, RandomGenerator random, BlockSizes blocks) {}

@@ -1,6 +1,6 @@
 package dev.kelpfs.storage.ec;
 
-/** Files of an erasure-coded volume that every server with a shard has. */
+/** The files of an erasure-coded volume that every shard holder has. */
 public enum EcFileKind {
     INDEX,
     JOURNAL,

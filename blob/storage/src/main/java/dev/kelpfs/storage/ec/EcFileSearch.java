@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /**
  * Finds the files of erasure-coded volumes in the data directories.
  *
- * <p>Source: docs/protocol/erasure-coding.md, Shards at the start.
+ * <p>Source: docs/protocol/erasure-coding.md, Loading shards at startup.
  */
 final class EcFileSearch {
     private static final int SUPERBLOCK_BYTES = 8;
@@ -26,10 +26,10 @@ final class EcFileSearch {
         this.directories = directories;
     }
 
-    /** The file of a shard, not opened yet. */
+    /** A shard file that has not been opened yet. */
     record Found(int number, EcDirectory directory, EcFiles files) {}
 
-    /** Volumes with at least one shard file or shard index. */
+    /** Returns the volumes that have at least one shard file or shard index. */
     List<VolumeName> names() throws IOException {
         TreeMap<String, VolumeName> names = new TreeMap<>();
         for (EcDirectory directory : directories) {
@@ -43,8 +43,8 @@ final class EcFileSearch {
     }
 
     /**
-     * Whether the shards of a volume are complete. If the volume itself is still there, the encoding may have been
-     * interrupted, and only the info file shows that it was completed.
+     * Returns whether a volume's shards are complete. If the regular volume still exists, the encoding may have been
+     * interrupted, and only the info file proves that it finished.
      */
     boolean isCoded(VolumeName name) throws IOException {
         boolean plain = false;
@@ -57,7 +57,10 @@ final class EcFileSearch {
         return said || !plain;
     }
 
-    /** Finds the requested shards on this server, each once. Empty files, which SeaweedFS may leave behind, are ignored. */
+    /**
+     * Finds the requested shards on this server, without duplicates. Empty files, which SeaweedFS may leave behind, are
+     * ignored.
+     */
     List<Found> shards(VolumeName name, int shardBits) throws IOException {
         List<Found> found = new ArrayList<>();
         int seen = 0;
@@ -74,7 +77,11 @@ final class EcFileSearch {
         return found;
     }
 
-    /** Finds the index: preferably one beside shards, and one that is not empty. @throws IOException if there is none */
+    /**
+     * Finds the index, preferring a non-empty one next to the shards.
+     *
+     * @throws IOException if there is none
+     */
     Path index(VolumeName name) throws IOException {
         Path empty = null;
         for (EcDirectory directory : directories) {
@@ -97,7 +104,7 @@ final class EcFileSearch {
         return false;
     }
 
-    /** The parameters in the info files, from the latest run of the encoder. */
+    /** Returns the parameters of the latest encoder run, from the info files. */
     EcParameters parameters(VolumeName name) throws IOException {
         EcParameters latest = EcParameters.read(disk, List.of());
         for (EcDirectory directory : directories) {
@@ -107,7 +114,10 @@ final class EcFileSearch {
         return latest;
     }
 
-    /** The directory for new shards of a volume: that of existing ones, else on the disk with most free bytes. */
+    /**
+     * Returns the directory for a volume's new shards: the one with its existing shards, otherwise the one with the
+     * most free space.
+     */
     EcDirectory directoryForNewShards(VolumeName name) throws IOException {
         EcDirectory best = directories.getFirst();
         long most = -1;
@@ -124,7 +134,7 @@ final class EcFileSearch {
         return new EcFiles(name, directory.data(), directory.index());
     }
 
-    /** -1 if there is no such file. */
+    /** Returns a file's size, or -1 if it does not exist. */
     private long size(Path path) throws IOException {
         return disk.exists(path) ? disk.size(path) : -1;
     }

@@ -3,16 +3,16 @@ package dev.kelpfs.storage.ec;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Copies files of an erasure-coded volume from another server. */
+/** Copies an erasure-coded volume's files from another server. */
 @FunctionalInterface
 public interface EcFileSource {
     /**
      * Copies a file durably.
      *
-     * @param suffix suffix of the file name: {@code .ec07}, {@code .ecx}
-     * @param target must not exist; deleted again if this fails
-     * @return false if there is no such file
-     * @throws IOException if it cannot be copied, or arrived damaged
+     * @param suffix the file extension, such as {@code .ec07} or {@code .ecx}
+     * @param target must not exist; deleted on failure
+     * @return false if the source has no such file
+     * @throws IOException if the copy fails or arrives corrupt
      */
     boolean copy(String suffix, Path target) throws IOException;
 }

@@ -9,48 +9,47 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names of the files of one erasure-coded volume in one data directory. While a file is being written, its name ends
- * with {@code .tmp}.
+ * The file names of one erasure-coded volume in one data directory. A file being written has the suffix {@code .tmp}.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Shards.
  *
- * @param index directory of index files; the data directory unless another one is configured
+ * @param index the directory for index files; defaults to the data directory
  */
 public record EcFiles(VolumeName name, Path data, Path index) {
     static final String STAGED = ".tmp";
     private static final Pattern SHARD = Pattern.compile("\\.ec([0-9]{2})");
 
-    /** The file of one shard. */
+    /** Returns the path of a shard. */
     public Path shard(int number) {
         return data.resolve(name + (number < 10 ? ".ec0" : ".ec") + number);
     }
 
-    /** The sorted index, beside the shards, where servers look first. */
+    /** Returns the path of the sorted index next to the shards, where servers look first. */
     public Path ecx() {
         return data.resolve(name + ".ecx");
     }
 
-    /** Keys of files that were deleted since the volume was coded. */
+    /** Returns the path of the journal of keys deleted since encoding. */
     public Path ecj() {
         return data.resolve(name + ".ecj");
     }
 
-    /** Checksums of the shards. */
+    /** Returns the path of the shard checksums. */
     public Path ecsum() {
         return data.resolve(name + ".ecsum");
     }
 
-    /** The volume info file, shared with a normal volume of the same name. */
+    /** Returns the path of the volume info file, which is shared with a regular volume of the same name. */
     public Path vif() {
         return data.resolve(name + ".vif");
     }
 
-    /** Possible paths of the index, the preferred one first. */
+    /** Returns the possible index paths, in order of preference. */
     List<Path> indexes() {
         return data.equals(index) ? List.of(ecx()) : List.of(ecx(), index.resolve(name + ".ecx"));
     }
 
-    /** Possible paths of journals, first the one that is written. */
+    /** Returns the possible journal paths, starting with the one that is written to. */
     List<Path> journals() {
         return data.equals(index) ? List.of(ecj()) : List.of(ecj(), index.resolve(name + ".ecj"));
     }
@@ -59,7 +58,7 @@ public record EcFiles(VolumeName name, Path data, Path index) {
         return path.resolveSibling(path.getFileName() + STAGED);
     }
 
-    /** The number of the shard that a file with this suffix ({@code .ec07}) holds; empty if it is not a shard. */
+    /** Parses the shard number from a suffix such as {@code .ec07}, or returns empty if it is not a shard suffix. */
     static Optional<Integer> shardNumber(String suffix) {
         Matcher shard = SHARD.matcher(suffix);
         if (!shard.matches()) return Optional.empty();

@@ -12,14 +12,13 @@ import java.nio.file.Path;
 import java.util.Collection;
 
 /**
- * The parameters with which a volume was encoded, from its volume info file; old files may lack them, then the defaults
- * apply.
+ * A volume's encoding parameters, from its volume info file. Old files may lack them, in which case defaults apply.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Shards.
  *
- * @param version of the records
- * @param datBytes length of the data file when it was encoded; 0 if unknown
- * @param encodeEpochNanos identifies the run of the encoder; 0 if unknown
+ * @param version the record version
+ * @param datBytes length of the data file at encoding time; 0 if unknown
+ * @param encodeEpochNanos identifies the encoder run; 0 if unknown
  * @param expireAtEpochSeconds when the volume expires; 0 for never
  */
 public record EcParameters(
@@ -50,7 +49,7 @@ public record EcParameters(
         return expireAtEpochSeconds != 0 && nowEpochSeconds > expireAtEpochSeconds;
     }
 
-    /** The layout of the data file in the shards. */
+    /** Returns the layout of the data file across the shards. */
     StripeLayout layout(long shardBytes, BlockSizes blocks) {
         return datBytes > 0 ? StripeLayout.ofDataFile(ratio.data(), datBytes, blocks)
                 : StripeLayout.ofShards(ratio.data(), shardBytes, blocks);

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rebuilds lost shards from others. If there are checksums, damaged shards are not used and are rebuilt too, and the
- * results are verified before they get their final names. Used by one thread.
+ * Rebuilds lost shards from the remaining ones. If checksums are available, corrupt shards are excluded as inputs and
+ * rebuilt too, and the results are verified before being renamed into place. Not thread-safe.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Rebuilding shards.
  */
@@ -29,7 +29,11 @@ final class EcRebuild {
     private final ShardSource source;
     private final BooleanSupplier cancelled;
 
-    /** @param expected checksums of the shards, if they are known */
+    /**
+     * Creates a rebuild.
+     *
+     * @param expected the shard checksums, if known
+     */
     EcRebuild(
             Disk disk, ShardRatio ratio, StripeLayout layout, Optional<ShardChecksums> expected, ShardSource source,
             BooleanSupplier cancelled) {
@@ -42,13 +46,14 @@ final class EcRebuild {
     }
 
     /**
-     * Writes shards.
+     * Rebuilds shards.
      *
-     * @param fromBits shards that can be read
-     * @param wantedBits shards to write
-     * @param replaceable those of {@code fromBits} that are rebuilt if they are damaged
+     * @param fromBits the readable shards
+     * @param wantedBits the shards to write
+     * @param replaceable the subset of {@code fromBits} to rebuild if found corrupt
      * @return the rebuilt shards
-     * @throws IOException if too few shards are intact, the disk failed, or it was cancelled; nothing is written then
+     * @throws IOException if too few shards are intact, on a disk error, or on cancellation; nothing is written in that
+     *     case
      */
     int run(EcFiles target, int fromBits, int wantedBits, int replaceable) throws IOException {
         int from = fromBits;
@@ -72,7 +77,11 @@ final class EcRebuild {
         return chosen;
     }
 
-    /** @return damaged input shards; nothing is written if there are any */
+    /**
+     * Computes and writes the wanted shards.
+     *
+     * @return the corrupt input shards; nothing is written if there are any
+     */
     private int write(EcFiles target, int fromBits, int wantedBits) throws IOException {
         int[] from = ShardBits.numbers(fromBits);
         int[] wanted = ShardBits.numbers(wantedBits);

@@ -15,9 +15,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Copies files of an erasure-coded volume from another server into one directory. Shards are verified with the
- * checksums of the encoder before they get their final names; deletions are merged with the local ones. Used by one
- * thread.
+ * Copies an erasure-coded volume's files from another server into one directory. Shards are verified against the
+ * encoder's checksums before being renamed into place; deletions are merged with the local ones. Not thread-safe.
  */
 final class EcReceiver {
     private static final int MAX_SMALL_BYTES = 64 << 20;
@@ -33,9 +32,9 @@ final class EcReceiver {
     }
 
     /**
-     * Copies the volume info file, which identifies the run of the encoder.
+     * Copies the volume info file, which identifies the encoder run.
      *
-     * @param plain a mounted volume of the same name in this directory, whose marks are kept
+     * @param plain a mounted volume of the same name in this directory, whose flags are preserved
      */
     void info(Optional<Volume> plain) throws IOException {
         Optional<byte[]> content = small(".vif");
@@ -49,7 +48,11 @@ final class EcReceiver {
         }
     }
 
-    /** @throws IOException if the other server has none */
+    /**
+     * Copies the index.
+     *
+     * @throws IOException if the source has none
+     */
     void index() throws IOException {
         Path staged = EcFiles.staged(files.ecx());
         if (!stage(".ecx", staged)) throw new IOException("source server has no index for volume " + files.name());
@@ -65,7 +68,7 @@ final class EcReceiver {
         return deleted;
     }
 
-    /** The run of the encoder that made the shards of the other server; 0 if it is not known. */
+    /** Returns the id of the encoder run that generated the source's shards, or 0 if unknown. */
     long encodeEpochNanos() throws IOException {
         Optional<byte[]> content = small(".vif");
         CodingInfo coding = content.isEmpty() ? null : VolumeInfoFile.parse(content.get(), files.vif()).coding();
@@ -77,7 +80,11 @@ final class EcReceiver {
         if (content.isPresent()) StagedFile.write(disk, files.ecsum(), ByteBuffer.wrap(content.get()));
     }
 
-    /** @throws IOException if the other server does not have the shard, or it arrived damaged */
+    /**
+     * Copies and verifies a shard.
+     *
+     * @throws IOException if the source does not have it or it arrived corrupt
+     */
     void shard(int number, ShardRatio ratio) throws IOException {
         Path path = files.shard(number);
         Path staged = EcFiles.staged(path);
@@ -105,7 +112,7 @@ final class EcReceiver {
     }
 
     private Optional<byte[]> small(String suffix) throws IOException {
-        // The journals of several servers are received at a time.
+        // Journals from several servers may be received concurrently.
         Path staged = EcFiles.staged(files.data().resolve(files.name() + suffix + "." + Thread.currentThread().threadId()));
         if (!stage(suffix, staged)) return Optional.empty();
         try (DiskFile file = disk.open(staged, Open.READ)) {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Deletes the files of shards from all directories of a server.
+ * Deletes shard files from all of a server's directories.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Shards.
  */
@@ -25,12 +25,16 @@ final class EcRemoval {
     void remove(VolumeName name, int shardBits) throws IOException {
         boolean left = false;
         for (EcDirectory directory : directories) left |= removeShards(new EcFiles(name, directory.data(), directory.index()), shardBits);
-        // Remaining shards on other disks may use the index and journal in this directory.
+        // Remaining shards on other disks may still use this directory's index and journal.
         if (left) return;
         for (EcDirectory directory : directories) removeRest(new EcFiles(name, directory.data(), directory.index()));
     }
 
-    /** @return whether this directory still has shards */
+    /**
+     * Deletes the given shards from one directory.
+     *
+     * @return whether the directory still has shards
+     */
     private boolean removeShards(EcFiles files, int shardBits) throws IOException {
         boolean left = false;
         boolean removed = false;
@@ -49,7 +53,7 @@ final class EcRemoval {
         return left;
     }
 
-    /** The shard number of a file, also with a temporary name; -1 if it is not a shard of this volume. */
+    /** Returns the shard number of a final or temporary file, or -1 if it is not a shard of this volume. */
     private static int shardOf(VolumeName name, String file) {
         String whole = file.endsWith(EcFiles.STAGED) ? file.substring(0, file.length() - EcFiles.STAGED.length()) : file;
         int dot = whole.lastIndexOf('.');
@@ -57,7 +61,7 @@ final class EcRemoval {
         return EcFiles.shardNumber(whole.substring(dot)).orElse(-1);
     }
 
-    /** Whether a file was left by a server that died while it received a journal or another small file. */
+    /** Returns whether a file is left over from a crash while receiving a journal or another small file. */
     private static boolean isReceived(VolumeName name, String file) {
         return file.endsWith(EcFiles.STAGED) && SMALL.stream().anyMatch(suffix -> file.startsWith(name + suffix));
     }

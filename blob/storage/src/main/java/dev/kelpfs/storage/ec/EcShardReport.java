@@ -5,13 +5,13 @@ import dev.kelpfs.storage.files.VolumeName;
 import java.util.List;
 
 /**
- * The shards of one volume in one data directory, for heartbeats.
+ * One volume's shards in one data directory, as reported in heartbeats.
  *
- * @param shardBits their numbers, one bit for each
- * @param shardBytes their lengths, in the order of their numbers
- * @param files number of files when the volume was encoded
- * @param deletedFiles number of files deleted since, as far as this server knows
- * @param diskId position of the directory
+ * @param shardBits bit mask of the shard numbers
+ * @param shardBytes the shard lengths, in shard order
+ * @param files number of files at encoding time
+ * @param deletedFiles number of files deleted since, as known to this server
+ * @param diskId the index of the directory
  */
 public record EcShardReport(
         VolumeName name, int shardBits, List<Long> shardBytes, long files, long deletedFiles, DiskType diskType, int diskId,

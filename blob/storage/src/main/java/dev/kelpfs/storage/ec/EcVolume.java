@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One erasure-coded volume on this server: some of its shards, on any disks, the complete index, and the known
- * deletions. Safe for all threads; methods named {@code ...Now} never wait for a disk.
+ * An erasure-coded volume on this server: a subset of its shards on any of the disks, the complete index, and the known
+ * deletions. Thread-safe; methods named {@code ...Now} never wait for disk I/O.
  */
 public final class EcVolume {
     private final VolumeName name;
@@ -47,7 +47,7 @@ public final class EcVolume {
         return layout;
     }
 
-    /** The mounted shards, one bit for each. */
+    /** Returns a bit mask of the mounted shards. */
     public int shardBits() {
         int bits = 0;
         for (int number = 0; number < shards.length(); number++) {
@@ -57,29 +57,29 @@ public final class EcVolume {
     }
 
     /**
-     * Looks a key up; may block.
+     * Looks up a key; may block.
      *
-     * @return offset in the data file and body length, packed as in {@link IndexEntry}; the length is negative for a
+     * @return the data file offset and body length, packed as in {@link IndexEntry}; the length is negative for a
      *     deleted file
      */
     public long find(long keyBits) throws IOException {
         return asDeleted(keyBits, index.find(keyBits));
     }
 
-    /** The same, or {@link #WOULD_BLOCK}. */
+    /** Like {@link #find}, but returns {@link #WOULD_BLOCK} instead of blocking. */
     public long findNow(long keyBits) throws IOException {
         long entry = index.findNow(keyBits);
         return entry == ShardIndex.WOULD_BLOCK ? WOULD_BLOCK : asDeleted(keyBits, entry);
     }
 
-    /** Result of {@link #findNow} if it would wait for the disk; differs from all entries. */
+    /** Returned by {@link #findNow} if it would have to wait for the disk; never a valid entry. */
     public static final long WOULD_BLOCK = ShardIndex.WOULD_BLOCK;
 
     private long asDeleted(long keyBits, long entry) {
         return IndexEntry.isLive(entry) && journal.contains(keyBits) ? IndexEntry.deleted(entry) : entry;
     }
 
-    /** Whether a key is known to be deleted; may block. */
+    /** Returns whether a key is known to be deleted; may block. */
     public boolean isDeleted(long keyBits) throws IOException {
         if (journal.contains(keyBits)) return true;
         long entry = index.find(keyBits);
@@ -91,22 +91,24 @@ public final class EcVolume {
         journal.add(keys);
     }
 
-    /** Keys of the files deleted since the encoding, as far as this server knows. */
+    /** Returns the keys deleted since encoding, as known to this server. */
     public long[] deletedKeys() {
         return journal.keys();
     }
 
-    /** Number of files when the volume was encoded. */
+    /** Returns the number of files at encoding time. */
     public long files() {
         return index.rows();
     }
 
-    /** Number of files that were deleted since. */
+    /** Returns the number of files deleted since encoding. */
     public int deletedFiles() {
         return journal.size();
     }
 
-    /** Visits all rows of the index by ascending key, including files that were deleted later; see {@link #isDeleted}. */
+    /**
+     * Visits all index rows in ascending key order, including files that were deleted later; see {@link #isDeleted}.
+     */
     public void forEachRow(IndexFile.Rows action) throws IOException {
         index.forEach(action);
     }
@@ -130,7 +132,9 @@ public final class EcVolume {
         }
     }
 
-    /** The same without waiting for the disk; also false if not all bytes are in memory. */
+    /**
+     * Like {@link #readShard}, but never waits for the disk and also returns false if the data is not fully in memory.
+     */
     public boolean readShardNow(int number, long offset, ByteBuffer target) throws IOException {
         ShardFile shard = acquire(number);
         if (shard == null) return false;
@@ -146,7 +150,7 @@ public final class EcVolume {
         return shard != null && shard.acquire() ? shard : null;
     }
 
-    /** The mounted shard, for changes of mounts. */
+    /** Returns a mounted shard without acquiring it, for use in mount changes. */
     @Nullable ShardFile shard(int number) {
         return shards.get(number);
     }
@@ -164,14 +168,18 @@ public final class EcVolume {
         if (before != null) before.release();
     }
 
-    /** Unmounts a shard; running reads are completed. @return the shard, if it was mounted */
+    /**
+     * Unmounts a shard, allowing in-flight reads to finish.
+     *
+     * @return the shard, if it was mounted
+     */
     @Nullable ShardFile remove(int number) {
         ShardFile shard = shards.getAndSet(number, null);
         if (shard != null) shard.release();
         return shard;
     }
 
-    /** Closes a volume without shards, after it was unmounted. */
+    /** Closes the volume once all its shards have been unmounted. */
     void close() throws IOException {
         index.close();
     }

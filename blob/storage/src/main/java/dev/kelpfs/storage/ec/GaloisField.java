@@ -1,7 +1,8 @@
 package dev.kelpfs.storage.ec;
 
 /**
- * Arithmetic in GF(2^8) with the polynomial x^8+x^4+x^3+x^2+1. Elements are ints of 0 to 255; adding is xor. Pure.
+ * Arithmetic in GF(2^8) with the polynomial x^8+x^4+x^3+x^2+1. Elements are ints from 0 to 255, and addition is XOR.
+ * Stateless.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Parity.
  */
@@ -31,13 +32,17 @@ final class GaloisField {
         return POWERS[LOGARITHMS[one] + LOGARITHMS[other]];
     }
 
-    /** @throws ArithmeticException for 0 */
+    /**
+     * Returns the multiplicative inverse.
+     *
+     * @throws ArithmeticException for 0
+     */
     static int invert(int element) {
         if (element == 0) throw new ArithmeticException("0 has no inverse");
         return POWERS[ORDER - LOGARITHMS[element]];
     }
 
-    /** {@code element} to the power of {@code exponent}; 0 to the power of 0 is 1. */
+    /** Returns {@code element} raised to {@code exponent}, where 0 raised to 0 is 1. */
     static int power(int element, int exponent) {
         if (exponent == 0) return 1;
         return element == 0 ? 0 : POWERS[LOGARITHMS[element] * exponent % ORDER];

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Opens the shards of one volume on this server, mounted or not. */
+/** Opens a volume's shards on this server, whether or not they are mounted. */
 final class LocalShards implements ShardSource, Closeable {
     private final List<EcFileSearch.Found> found;
     private final Map<Integer, ShardFile> open;
@@ -19,7 +19,11 @@ final class LocalShards implements ShardSource, Closeable {
         this.open = open;
     }
 
-    /** @throws IOException if one cannot be opened, or their lengths differ */
+    /**
+     * Opens the given shards.
+     *
+     * @throws IOException if one cannot be opened or their lengths differ
+     */
     static LocalShards open(Disk disk, List<EcFileSearch.Found> found) throws IOException {
         LocalShards shards = new LocalShards(found, new HashMap<>());
         boolean opened = false;
@@ -42,19 +46,19 @@ final class LocalShards implements ShardSource, Closeable {
         return ShardBits.of(open.keySet());
     }
 
-    /** Length of each shard. */
+    /** Returns the length of each shard. */
     long shardBytes() {
         return open.values().iterator().next().bytes();
     }
 
-    /** The files of the directory with most shards. */
+    /** Returns the files in the directory that holds the most shards. */
     EcFiles directoryWithMost() {
         List<EcFiles> places = new ArrayList<>(found.stream().map(EcFileSearch.Found::files).distinct().toList());
         places.sort((one, other) -> Integer.bitCount(bitsIn(other)) - Integer.bitCount(bitsIn(one)));
         return places.getFirst();
     }
 
-    /** The shards in one directory. */
+    /** Returns a bit mask of the shards in one directory. */
     int bitsIn(EcFiles files) {
         return ShardBits.of(found.stream().filter(each -> each.files().equals(files)).map(EcFileSearch.Found::number).toList());
     }

@@ -2,7 +2,7 @@ package dev.kelpfs.storage.ec;
 
 import java.util.Arrays;
 
-/** A growing set of keys as primitive longs. Never contains 0, which is not a valid key. Not thread-safe. */
+/** A growable set of primitive long keys. Never contains 0, which is not a valid key. Not thread-safe. */
 final class LongSet {
     private static final int MIN_SLOTS = 16;
     private static final long SCRAMBLER = 0x9e3779b97f4a7c15L;
@@ -18,7 +18,11 @@ final class LongSet {
         return key != 0 && slots[slot(slots, key)] == key;
     }
 
-    /** @return false if it was there already */
+    /**
+     * Adds a key.
+     *
+     * @return false if it was already present
+     */
     boolean add(long key) {
         if (key == 0 || contains(key)) return false;
         if (2 * (size + 1) > slots.length) {
@@ -33,12 +37,12 @@ final class LongSet {
         return true;
     }
 
-    /** All keys, in no order. */
+    /** Returns all keys, in no particular order. */
     long[] toArray() {
         return Arrays.stream(slots).filter(key -> key != 0).toArray();
     }
 
-    /** The slot of a key, or the free slot for it. */
+    /** Returns the slot that holds the key, or the free slot where it belongs. */
     private static int slot(long[] slots, long key) {
         int slot = (int) ((key * SCRAMBLER) >>> 32) & slots.length - 1;
         while (slots[slot] != 0 && slots[slot] != key) slot = slot + 1 & slots.length - 1;

@@ -1,14 +1,12 @@
 package dev.kelpfs.storage.ec;
 
-/**
- * Multiplies columns of bytes with one matrix: the inner loop of all coding. Safe for all threads.
- */
+/** Multiplies columns of bytes by a fixed matrix; the inner loop of all encoding and decoding. Thread-safe. */
 interface MatrixKernel {
     /**
      * Computes {@code outputs[row][i]} from all {@code inputs[column][i]}, for {@code i} from 0 to {@code bytes}.
      *
-     * @param inputs one array for each column of the matrix
-     * @param outputs one array for each row, overwritten
+     * @param inputs one array per matrix column
+     * @param outputs one array per matrix row; overwritten
      */
     void multiply(byte[][] inputs, byte[][] outputs, int bytes);
 }

@@ -5,23 +5,23 @@ import java.util.Arrays;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Computes shards from others, byte position by byte position. Safe for all threads.
+ * Reed-Solomon codec that computes shards from other shards, byte by byte. Thread-safe.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Parity.
  */
 public final class ReedSolomon {
     private static final int MAX_CACHED = 256;
-    /** From here on bits are faster than tables. */
+    /** Input size at which the bitwise kernel becomes faster than the table kernel. */
     private static final int LONG_BYTES = 512;
     private static final ConcurrentHashMap<ShardRatio, ReedSolomon> CODES = new ConcurrentHashMap<>();
 
     private final ShardRatio ratio;
     private final CodingMatrix all;
 
-    /** Cached, because creating one takes longer than using it for a small file. */
+    /** Cached, because building a kernel takes longer than applying it to a small file. */
     private final ConcurrentHashMap<Wanted, MatrixKernel> kernels = new ConcurrentHashMap<>();
 
-    /** Cache key: input and output shards, one bit for each, and whether there are enough bytes for the faster loop. */
+    /** Cache key: the input and output shard masks, and whether the input is long enough for the bitwise kernel. */
     private record Wanted(int from, int shards, boolean isLong) {}
 
     private ReedSolomon(ShardRatio ratio) {
@@ -36,8 +36,8 @@ public final class ReedSolomon {
     /**
      * Computes all parity shards.
      *
-     * @param data one array for each data shard
-     * @param parity one for each parity shard, overwritten
+     * @param data one array per data shard
+     * @param parity one array per parity shard; overwritten
      */
     public void encode(byte[][] data, byte[][] parity, int bytes) {
         int dataBits = ShardBits.first(ratio.data());
@@ -45,12 +45,12 @@ public final class ReedSolomon {
     }
 
     /**
-     * Computes shards from any others.
+     * Computes shards from any other shards.
      *
-     * @param fromBits input shards, one bit for each, as many as there are data shards
-     * @param from their data, ordered by number
-     * @param wantedBits shards to compute, one bit for each
-     * @param wanted receives their data, ordered by number
+     * @param fromBits bit mask of the input shards, as many as there are data shards
+     * @param from the input data, in shard order
+     * @param wantedBits bit mask of the shards to compute
+     * @param wanted receives the output, in shard order
      */
     public void compute(int fromBits, byte[][] from, int wantedBits, byte[][] wanted, int bytes) {
         if (Integer.bitCount(fromBits) != ratio.data() || from.length != ratio.data()) {

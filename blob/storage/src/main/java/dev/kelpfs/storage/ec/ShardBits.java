@@ -2,11 +2,11 @@ package dev.kelpfs.storage.ec;
 
 import java.util.Collection;
 
-/** Sets of shard numbers in an int: the lowest bit stands for shard 0, as in heartbeats. */
+/** Operations on sets of shard numbers stored as int bit masks. Bit 0 represents shard 0, as in heartbeats. */
 public final class ShardBits {
     private ShardBits() {}
 
-    /** The numbers in a set, ascending. */
+    /** Returns the shard numbers in a set, in ascending order. */
     public static int[] numbers(int bits) {
         int[] numbers = new int[Integer.bitCount(bits)];
         int next = 0;
@@ -14,14 +14,14 @@ public final class ShardBits {
         return numbers;
     }
 
-    /** The set of some numbers, each 0 to 31. */
+    /** Returns the set of the given numbers, each from 0 to 31. */
     public static int of(Collection<Integer> numbers) {
         int bits = 0;
         for (int number : numbers) bits |= 1 << number;
         return bits;
     }
 
-    /** The set of the numbers below {@code count}. */
+    /** Returns the set of all numbers below {@code count}. */
     public static int first(int count) {
         return count == Integer.SIZE ? -1 : (1 << count) - 1;
     }

@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * Verifies the mounted shards of a volume with the checksums of the encoder, and replaces damaged blocks. Reads
- * continue meanwhile. Used by one thread.
+ * Verifies a volume's mounted shards against the encoder's checksums and replaces corrupt blocks, without interrupting
+ * reads. Not thread-safe.
  *
- * <p>Source: docs/protocol/erasure-coding.md, Checksums of shards.
+ * <p>Source: docs/protocol/erasure-coding.md, Shard checksums.
  */
 public final class ShardCheck {
     private static final int WINDOW_BYTES = 1 << 20;
@@ -30,16 +30,16 @@ public final class ShardCheck {
     }
 
     /**
-     * A block of a shard with a wrong checksum.
+     * A shard block that failed its checksum.
      *
-     * @param checksum the correct CRC-32C
+     * @param checksum the expected CRC-32C
      */
     public record DamagedBlock(int shard, long offset, int bytes, int checksum) {}
 
     /**
      * The result of the check.
      *
-     * @param unknownBits shards for which there are no checksums, one bit for each
+     * @param unknownBits bit mask of the shards that have no checksums
      */
     public record Result(List<DamagedBlock> damaged, int unknownBits) {
         public Result {
@@ -50,7 +50,7 @@ public final class ShardCheck {
     /**
      * Verifies all mounted shards.
      *
-     * @throws IOException if a shard or a checksum file cannot be read, or this was cancelled
+     * @throws IOException if a shard or checksum file cannot be read, or on cancellation
      */
     public Result run(ByteRateLimiter limiter) throws IOException {
         List<DamagedBlock> damaged = new ArrayList<>();
@@ -95,9 +95,9 @@ public final class ShardCheck {
     }
 
     /**
-     * Replaces a damaged block, synced.
+     * Overwrites a corrupt block and syncs it.
      *
-     * @return false if the content has a wrong checksum, or the shard is no longer mounted; nothing is written then
+     * @return false, without writing, if the content fails the checksum or the shard is no longer mounted
      */
     public boolean replace(DamagedBlock block, ByteBuffer content) throws IOException {
         CRC32C crc = new CRC32C();

@@ -20,20 +20,20 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * The content of a checksum file ({@code .ecsum}): the CRC-32C of the blocks of each shard.
+ * The contents of a checksum file ({@code .ecsum}): the CRC-32C of every block of every shard.
  *
  * <pre>
- *   "ECSU", u16 version 1, u32 length of the payload, u32 CRC-32C of the payload, payload: {@link EcBitrotProtection}
+ *   "ECSU", u16 version 1, u32 payload length, u32 payload CRC-32C, payload: {@link EcBitrotProtection}
  * </pre>
  *
- * <p>Source: docs/protocol/erasure-coding.md, Checksums of shards.
+ * <p>Source: docs/protocol/erasure-coding.md, Shard checksums.
  *
- * @param blockBytes bytes that one checksum covers; the last block of a shard may be shorter
- * @param shards the checksums of each shard, in the order of shards and blocks
- * @param run random id of the encoder's run; may be empty
+ * @param blockBytes bytes covered by one checksum; a shard's last block may be shorter
+ * @param shards each shard's checksums, in shard and block order
+ * @param run random id of the encoder run; may be empty
  */
 public record ShardChecksums(ShardRatio ratio, int blockBytes, long shardBytes, List<int[]> shards, ByteString run) {
-    /** Block length in files that Kelp writes. */
+    /** Block size in files written by Kelp. */
     static final int BLOCK_BYTES = 16 << 20;
 
     private static final int MAGIC = 0x45435355;
@@ -47,10 +47,10 @@ public record ShardChecksums(ShardRatio ratio, int blockBytes, long shardBytes, 
     }
 
     /**
-     * Reads a file.
+     * Reads a checksum file.
      *
-     * @return empty if there is none, or it is for shards of another ratio
-     * @throws IOException if the disk failed, or the file is damaged
+     * @return empty if it does not exist or is for a different ratio
+     * @throws IOException on a disk error or if the file is corrupt
      */
     public static Optional<ShardChecksums> read(Disk disk, Path path, ShardRatio ratio) throws IOException {
         ByteBuffer bytes;
@@ -67,7 +67,11 @@ public record ShardChecksums(ShardRatio ratio, int blockBytes, long shardBytes, 
         return Optional.of(decode(bytes.flip(), path)).filter(sums -> sums.ratio.equals(ratio));
     }
 
-    /** @throws IOException if the bytes are damaged */
+    /**
+     * Decodes a checksum file.
+     *
+     * @throws IOException if the bytes are corrupt
+     */
     static ShardChecksums decode(ByteBuffer file, Path path) throws IOException {
         boolean headed = file.remaining() >= HEADER_BYTES && file.getInt() == MAGIC && file.getShort() == VERSION;
         int length = headed ? file.getInt() : -1;

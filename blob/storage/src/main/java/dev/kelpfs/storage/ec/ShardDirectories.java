@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Chooses data directories for shards, so that the loss of a disk loses as few shards of a volume as possible.
+ * Chooses data directories for shards so that a disk failure loses as few of a volume's shards as possible.
  *
- * <p>Source: docs/protocol/erasure-coding.md, Coding a volume.
+ * <p>Source: docs/protocol/erasure-coding.md, Encoding a volume.
  */
 final class ShardDirectories {
-    /** A disk whose free space is less than that of the main one divided by this number gets no shards. */
+    /** A disk gets no shards if its free space is below the main disk's divided by this value. */
     private static final int MIN_SPACE_DIVISOR = 2;
 
     private final Disk disk;
@@ -28,10 +28,10 @@ final class ShardDirectories {
     }
 
     /**
-     * Distributes new shards evenly over the disks, taking existing shards into account.
+     * Distributes new shards evenly across the disks, taking existing shards into account.
      *
-     * @param main where the index of the volume is, or will be; others need a disk of the same type
-     * @return the shards of each directory as bits, in the order of the directories
+     * @param main the directory that holds or will hold the volume's index; the others must have the same disk type
+     * @return a shard bit mask for each directory, in directory order
      */
     Map<EcDirectory, Integer> spread(VolumeName name, EcDirectory main, int shardBits) throws IOException {
         Map<EcDirectory, Integer> counts = new LinkedHashMap<>();

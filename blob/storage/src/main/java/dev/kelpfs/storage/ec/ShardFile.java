@@ -10,10 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * An open shard file with a reference count. It is closed after it was unmounted and all reads have ended. Safe for all
- * threads.
- */
+/** A reference-counted open shard file, closed once it is unmounted and all reads have finished. Thread-safe. */
 final class ShardFile {
     private static final Logger LOG = LoggerFactory.getLogger(ShardFile.class);
 
@@ -23,10 +20,10 @@ final class ShardFile {
     private final long bytes;
     private final EcDirectory directory;
 
-    /** The file was removed from its directory, and is lost when the process ends. */
+    /** True if the file was unlinked, so its data will be lost when the process exits. */
     private volatile boolean vanished;
 
-    /** Number of running reads, plus one while it is mounted; 0 if closed. */
+    /** Number of in-flight reads, plus one while mounted; 0 once closed. */
     private final AtomicInteger holders = new AtomicInteger(1);
 
     private ShardFile(int number, Path path, DiskFile file, long bytes, EcDirectory directory) {
@@ -62,7 +59,7 @@ final class ShardFile {
         return bytes;
     }
 
-    /** The directory of the shard. */
+    /** Returns the shard's directory. */
     EcDirectory directory() {
         return directory;
     }
@@ -71,7 +68,11 @@ final class ShardFile {
         return vanished;
     }
 
-    /** @return true if the file was found to be gone now */
+    /**
+     * Checks that the file still exists.
+     *
+     * @return true if this call found it missing
+     */
     boolean checkPresence(Disk disk) {
         if (vanished || disk.exists(path)) return false;
         vanished = true;
@@ -79,7 +80,7 @@ final class ShardFile {
         return true;
     }
 
-    /** False if it is closed already. */
+    /** Acquires a reference, or returns false if the file is already closed. */
     boolean acquire() {
         int now = holders.get();
         while (now > 0) {
@@ -100,9 +101,9 @@ final class ShardFile {
     }
 
     /**
-     * Fills the buffer; call {@link #acquire} before. May block.
+     * Fills the buffer; may block. Call {@link #acquire} first.
      *
-     * @throws IOException if the disk failed, or the shard ends before
+     * @throws IOException on a disk error or a premature end of file
      */
     void read(ByteBuffer target, long offset) throws IOException {
         long start = offset - target.position();
@@ -111,7 +112,7 @@ final class ShardFile {
         }
     }
 
-    /** Fills the buffer without waiting for the disk; false if not all bytes are in memory. */
+    /** Fills the buffer without waiting for the disk. Returns false if the data is not fully in memory. */
     boolean readNow(ByteBuffer target, long offset) throws IOException {
         long start = offset - target.position();
         while (target.hasRemaining()) {

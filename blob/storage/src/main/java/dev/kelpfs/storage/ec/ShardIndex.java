@@ -14,27 +14,27 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * The index of an erasure-coded volume: rows of {@code .idx} files, live ones only, by ascending unsigned key. It is
- * not loaded into memory, because every server with a shard has the complete index. The first key of each page is
- * cached after its first read, so that a lookup reads one page of 4 KiB. Safe for all threads.
+ * The index of an erasure-coded volume: the live {@code .idx} rows, sorted by unsigned key. It is not loaded into
+ * memory, because every shard holder has the complete index. Each page's first key is cached on first read, so that a
+ * lookup reads a single 4 KiB page. Thread-safe.
  *
- * <p>Source: docs/protocol/erasure-coding.md, Index and journal of shards.
+ * <p>Source: docs/protocol/erasure-coding.md, Shard index and journal.
  */
 final class ShardIndex implements Closeable {
-    /** Result of {@link #findNow} if a page is not in memory. */
+    /** Returned by {@link #findNow} if a page is not in memory. */
     static final long WOULD_BLOCK = -1;
 
     private static final int PAGE_ROWS = 256;
     private static final int PAGE_BYTES = PAGE_ROWS * IndexRow.BYTES;
     private static final int MAX_SPARE_BUFFERS = 64;
-    /** Buffers for pages of all indexes, kept because memory outside the heap is slow to allocate. */
+    /** Page buffers shared by all indexes, pooled because off-heap memory is slow to allocate. */
     private static final ArrayBlockingQueue<ByteBuffer> SPARE_BUFFERS = new ArrayBlockingQueue<>(MAX_SPARE_BUFFERS);
 
     private final Path path;
     private final DiskFile file;
     private final long rows;
 
-    /** First key of each page; 0, which is not a valid key, for pages that were not read yet. */
+    /** The first key of each page, or 0 (not a valid key) if the page has not been read yet. */
     private final AtomicLongArray firstKeys;
 
     private ShardIndex(Path path, DiskFile file, long rows) {
@@ -44,7 +44,11 @@ final class ShardIndex implements Closeable {
         this.firstKeys = new AtomicLongArray((int) Math.ceilDiv(rows, PAGE_ROWS));
     }
 
-    /** @throws IOException if the disk failed, or the length of the file is not a multiple of a row */
+    /**
+     * Opens an index.
+     *
+     * @throws IOException on a disk error or if the file length is not a multiple of the row size
+     */
     static ShardIndex open(Disk disk, Path path) throws IOException {
         DiskFile file = disk.open(path, Open.READ);
         boolean opened = false;
@@ -65,17 +69,20 @@ final class ShardIndex implements Closeable {
         return path;
     }
 
-    /** Number of files, deleted ones that a merge has marked included. */
+    /** Returns the number of files, including those that a merge marked as deleted. */
     long rows() {
         return rows;
     }
 
-    /** Offset and body length of a key's record, see {@link IndexEntry}; {@link IndexEntry#ABSENT} if there is none. May block. */
+    /**
+     * Returns the offset and body length of a key's record (see {@link IndexEntry}), or {@link IndexEntry#ABSENT}. May
+     * block.
+     */
     long find(long keyBits) throws IOException {
         return find(keyBits, false);
     }
 
-    /** The same without waiting for the disk: {@link #WOULD_BLOCK} if that is not possible. */
+    /** Like {@link #find(long)}, but returns {@link #WOULD_BLOCK} instead of waiting for the disk. */
     long findNow(long keyBits) throws IOException {
         return find(keyBits, true);
     }
@@ -124,7 +131,11 @@ final class ShardIndex implements Closeable {
         return IndexEntry.ABSENT;
     }
 
-    /** @return false if that would block, and must not */
+    /**
+     * Reads a page.
+     *
+     * @return false if a non-blocking read would have to wait
+     */
     private boolean load(int number, ByteBuffer page, boolean now) throws IOException {
         long offset = (long) number * PAGE_BYTES;
         page.clear().limit((int) Math.min(PAGE_BYTES, rows * IndexRow.BYTES - offset));

@@ -3,13 +3,13 @@ package dev.kelpfs.storage.ec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Reads shards, local or remote. Safe for all threads; may block. */
+/** Reads local or remote shards. Thread-safe; may block. */
 @FunctionalInterface
 public interface ShardSource {
     /**
-     * Fills the buffer from an offset of a shard on.
+     * Fills the buffer from a shard, starting at the given offset.
      *
-     * @throws IOException if the shard, or this part of it, cannot be read
+     * @throws IOException if that part of the shard cannot be read
      */
     void read(int shard, long offset, ByteBuffer target) throws IOException;
 }

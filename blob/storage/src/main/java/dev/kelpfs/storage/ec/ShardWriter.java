@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** Writes one shard from its start to its end under a temporary name, and computes its checksums on the way. Used by one thread. */
+/** Writes a shard sequentially under a temporary name, computing its checksums along the way. Not thread-safe. */
 final class ShardWriter implements Closeable {
     private final Disk disk;
     private final Path path;
@@ -18,7 +18,11 @@ final class ShardWriter implements Closeable {
     private long written;
     private boolean placed;
 
-    /** @param bytes length that the shard will have */
+    /**
+     * Creates the temporary file.
+     *
+     * @param bytes the final length of the shard
+     */
     ShardWriter(Disk disk, Path path, long bytes, int blockBytes) throws IOException {
         this.disk = disk;
         this.path = path;
@@ -35,7 +39,7 @@ final class ShardWriter implements Closeable {
         written += bytes;
     }
 
-    /** Checksums of all blocks, once everything is written. */
+    /** Returns the checksums of all blocks. Call after everything has been written. */
     int[] checksums() {
         return checksums.all();
     }
@@ -44,13 +48,13 @@ final class ShardWriter implements Closeable {
         file.sync();
     }
 
-    /** Renames the shard to its final name, replacing an existing file. The caller must sync the directory. */
+    /** Renames the shard to its final name, replacing any existing file. The caller must sync the directory. */
     void place() throws IOException {
         disk.rename(staged, path);
         placed = true;
     }
 
-    /** Deletes the file unless {@link #place} was called. */
+    /** Closes the file, and deletes it unless {@link #install} was called. */
     @Override
     public void close() throws IOException {
         file.close();

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * The live rows of a volume by ascending unsigned key. Because they may not fit into memory, the index file is read
- * several times, and each pass handles one range of keys.
+ * Iterates over a volume's live rows in ascending unsigned key order. Since the rows may not fit in memory, the index
+ * file is read in several passes, one per key range.
  */
 final class SortedRows {
     private static final int BUCKETS = 1 << 16;
@@ -17,13 +17,17 @@ final class SortedRows {
     private final PinnedFiles files;
     private final int mostAtOnce;
 
-    /** @param mostAtOnce maximum number of keys in memory, unless many are close together */
+    /**
+     * Creates the iterator.
+     *
+     * @param maxKeysInMemory maximum number of keys held in memory, unless many are clustered together
+     */
     SortedRows(PinnedFiles files, int mostAtOnce) {
         this.files = files;
         this.mostAtOnce = mostAtOnce;
     }
 
-    /** Visits all rows, in order. */
+    /** Visits all rows in order. */
     void forEach(IndexFile.Rows action) throws IOException {
         long rows = files.expected().idx() / IndexRow.BYTES;
         long[] bounds = {-1, 0};
@@ -44,7 +48,7 @@ final class SortedRows {
             int count = counts[first];
             int next = first + 1;
             while (next < BUCKETS && count + counts[next] <= mostAtOnce) count += counts[next++];
-            // The last range has no end, because its width may overflow a long.
+            // The last range is unbounded, because its width may overflow a long.
             long ranged = next == BUCKETS ? 0 : (next - first) * width;
             if (count > 0) number = range(rows, least + first * width, ranged, new long[count], number, action);
             first = next;
@@ -55,7 +59,11 @@ final class SortedRows {
         return IndexEntry.isLive(entry) && files.isLive(key, entry);
     }
 
-    /** @param keys array for the counted keys; there may be fewer after deletions */
+    /**
+     * Visits the rows in one key range.
+     *
+     * @param keys buffer sized for the counted keys; deletions may leave fewer
+     */
     private long range(long rows, long least, long width, long[] keys, long number, IndexFile.Rows action) throws IOException {
         int[] count = {0};
         IndexFile.walk(files.idx(), 0, rows, (_, key, entry) -> {

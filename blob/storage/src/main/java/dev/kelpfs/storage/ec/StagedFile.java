@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** Writes small files atomically: under a temporary name, synced, then renamed. */
+/** Writes small files atomically: write to a temporary name, sync, then rename. */
 final class StagedFile {
     private StagedFile() {}
 

@@ -4,16 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Maps offsets of a data file to the data shards. The file is split into rows of one block for each data shard: as many
- * rows of large blocks as fit, then rows of small ones, the last of which is padded with zeros. Pure.
+ * Maps data file offsets to data shards. The file is split into rows of one block per data shard: as many rows of large
+ * blocks as fit, then rows of small blocks, the last of which is zero-padded. Immutable.
  *
- * <p>Source: docs/protocol/erasure-coding.md, Layout of shards.
+ * <p>Source: docs/protocol/erasure-coding.md, Shard layout.
  *
- * @param datBytes length of the data file, with padding
- * @param largeRows number of rows with large blocks, which come first
+ * @param datBytes length of the data file, including padding
+ * @param largeRows number of leading rows with large blocks
  */
 public record StripeLayout(int dataShards, long datBytes, long largeRows, BlockSizes blocks) {
-    /** Block sizes in bytes. Tests use smaller ones than the format. */
+    /** Block sizes in bytes. Tests use smaller sizes than the real format. */
     public record BlockSizes(long large, long small) {
         public static final BlockSizes FORMAT = new BlockSizes(1L << 30, 1L << 20);
 
@@ -22,34 +22,34 @@ public record StripeLayout(int dataShards, long datBytes, long largeRows, BlockS
         }
     }
 
-    /** A byte range of one data shard. */
+    /** A byte range in one data shard. */
     public record Range(int shard, long offset, long bytes) {}
 
     public StripeLayout {
         if (dataShards < 1 || datBytes < 0 || largeRows < 0) throw new IllegalArgumentException("invalid stripe layout for " + datBytes + " bytes");
     }
 
-    /** The layout of a data file of this length. */
+    /** Returns the layout for a data file of this length. */
     public static StripeLayout ofDataFile(int dataShards, long datBytes, BlockSizes blocks) {
         return new StripeLayout(dataShards, datBytes, datBytes / (blocks.large * dataShards), blocks);
     }
 
     /**
-     * The layout of shards whose data file had an unknown length. Wrong if the file ended exactly with a row of large
-     * blocks, which cannot be distinguished from small ones.
+     * Infers the layout from the shard length when the data file's length is unknown. The result is wrong if the file
+     * ended exactly on a row of large blocks, which is indistinguishable from small ones.
      */
     public static StripeLayout ofShards(int dataShards, long shardBytes, BlockSizes blocks) {
         return new StripeLayout(dataShards, shardBytes * dataShards, Math.max(0, shardBytes - 1) / blocks.large, blocks);
     }
 
-    /** Length of every shard. */
+    /** Returns the length of each shard. */
     public long shardBytes() {
         long rest = datBytes - largeRows * blocks.large * dataShards;
         long smallRow = blocks.small * dataShards;
         return largeRows * blocks.large + Math.ceilDiv(rest, smallRow) * blocks.small;
     }
 
-    /** The ranges of shards for a range of the data file, in order. */
+    /** Returns the shard ranges that make up a range of the data file, in order. */
     public List<Range> ranges(long offset, long bytes) {
         if (offset < 0 || bytes < 0) throw new IllegalArgumentException("invalid range: " + bytes + " bytes at offset " + offset);
         List<Range> ranges = new ArrayList<>(2);
@@ -61,7 +61,7 @@ public record StripeLayout(int dataShards, long datBytes, long largeRows, BlockS
         return ranges;
     }
 
-    /** The range from an offset of the data file to the end of its block. */
+    /** Returns the range from a data file offset to the end of its block. */
     private Range from(long offset, long most) {
         long largeBytes = largeRows * blocks.large * dataShards;
         boolean large = offset < largeBytes;
@@ -73,13 +73,16 @@ public record StripeLayout(int dataShards, long datBytes, long largeRows, BlockS
         return new Range((int) (number % dataShards), inShard, Math.min(most, block - inBlock));
     }
 
-    /** Number of bytes from an offset of a shard to the end of its block; up to there, all shards are in the same row. */
+    /**
+     * Returns the number of bytes from a shard offset to the end of its block. Up to that point, all shards are in the
+     * same row.
+     */
     public long bytesToBlockEnd(long inShard) {
         long largeInShard = largeRows * blocks.large;
         return inShard < largeInShard ? blocks.large - inShard % blocks.large : blocks.small - (inShard - largeInShard) % blocks.small;
     }
 
-    /** The offset in the padded data file for an offset in a data shard. */
+    /** Maps an offset in a data shard to the offset in the padded data file. */
     public long datOffset(int shard, long inShard) {
         long largeInShard = largeRows * blocks.large;
         boolean large = inShard < largeInShard;

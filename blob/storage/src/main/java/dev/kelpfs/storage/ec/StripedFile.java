@@ -7,14 +7,18 @@ import java.nio.ByteBuffer;
 import java.nio.channels.NonWritableChannelException;
 
 /**
- * Presents the shards of an erasure-coded volume as its data file, so that the code for normal volumes can read its
- * records. Reads within one local shard do not wait if the data is in memory.
+ * Presents an erasure-coded volume's shards as its data file, so that the code for regular volumes can read its
+ * records. Reads within one local shard do not block if the data is in memory.
  */
 public final class StripedFile implements DiskFile {
     private final EcVolume volume;
     private final ShardSource source;
 
-    /** @param source reads shards, including local ones */
+    /**
+     * Creates the view.
+     *
+     * @param source reads shards, including local ones
+     */
     public StripedFile(EcVolume volume, ShardSource source) {
         this.volume = volume;
         this.source = source;
@@ -52,7 +56,7 @@ public final class StripedFile implements DiskFile {
         return target.position() == start ? WOULD_BLOCK : target.position() - start;
     }
 
-    /** Includes the padding if the real length is unknown. */
+    /** Returns the data file's length, including padding if the real length is unknown. */
     @Override
     public long size() {
         return volume.layout().datBytes();
@@ -75,6 +79,6 @@ public final class StripedFile implements DiskFile {
 
     @Override
     public void close() {
-        // The shards are closed by the volume.
+        // The volume closes the shards.
     }
 }

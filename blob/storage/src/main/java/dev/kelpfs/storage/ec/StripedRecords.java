@@ -5,13 +5,17 @@ import dev.kelpfs.storage.needle.RecordVersion;
 import dev.kelpfs.storage.volume.RecordFile;
 import java.nio.file.Path;
 
-/** The records of an erasure-coded volume, for {@link dev.kelpfs.storage.volume.FoundNeedle}. Safe for all threads. */
+/** The records of an erasure-coded volume, for use by {@link dev.kelpfs.storage.volume.FoundNeedle}. Thread-safe. */
 public final class StripedRecords implements RecordFile {
     private final EcVolume volume;
     private final StripedFile data;
     private final Path path;
 
-    /** @param source reads shards, including local ones */
+    /**
+     * Creates the view.
+     *
+     * @param source reads shards, including local ones
+     */
     public StripedRecords(EcVolume volume, ShardSource source) {
         this.volume = volume;
         this.data = new StripedFile(volume, source);
@@ -40,6 +44,6 @@ public final class StripedRecords implements RecordFile {
 
     @Override
     public void release() {
-        // Every read acquires the shards that it needs.
+        // Nothing to release: each read acquires the shards it needs.
     }
 }

@@ -3,15 +3,15 @@ package dev.kelpfs.storage.ec;
 import java.util.Arrays;
 
 /**
- * Multiplies with lookup tables: for each input shard and byte value, an int has the products for four outputs. Blocks
- * are small, so that the sums stay in the L1 cache.
+ * Multiplies using lookup tables: for each input shard and byte value, one int packs the products for four outputs.
+ * Blocks are small, so that the sums stay in the L1 cache.
  */
 final class TableKernel implements MatrixKernel {
     private static final int OUTPUTS_PER_TABLE = Integer.BYTES;
     private static final int BLOCK_BYTES = 2048;
     private static final int BYTE_MASK = 0xff;
 
-    /** By group of four rows, column and value. */
+    /** Indexed by group of four rows, then column, then byte value. */
     private final int[][][] products;
     private final int rows;
 

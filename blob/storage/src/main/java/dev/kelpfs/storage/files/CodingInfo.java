@@ -1,8 +1,8 @@
 package dev.kelpfs.storage.files;
 
 /**
- * How a volume was erasure-coded, as its volume info file says.
+ * A volume's erasure coding settings, as recorded in its volume info file.
  *
- * @param encodeEpochNanos time of the encoding, which distinguishes one run of the encoder from another; 0 in old files
+ * @param encodeEpochNanos the encoding time, which identifies the encoder run; 0 in old files
  */
 public record CodingInfo(int dataShards, int parityShards, long encodeEpochNanos) {}

@@ -8,29 +8,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finishes or undoes a vacuum that a crash interrupted (docs/protocol/disk-format.md, Interrupted vacuum): if the
- * commit marker exists, the new files replace the old ones, else they are removed.
+ * Completes or rolls back a vacuum interrupted by a crash (docs/protocol/disk-format.md, Interrupted vacuum). If the
+ * commit marker exists, the new files replace the old ones; otherwise they are deleted.
  */
 public final class CompactionLeftovers {
     private static final Logger LOG = LoggerFactory.getLogger(CompactionLeftovers.class);
 
     private CompactionLeftovers() {}
 
-    /** Brings the volume's files to their state before the vacuum or after it. Call it before they are opened. */
+    /** Restores the volume's files to their pre-vacuum or post-vacuum state. Call before opening them. */
     public static void recover(Disk disk, VolumeFiles files) throws IOException {
         boolean committed = disk.exists(files.compactionCommit());
         if (completeOrRemove(disk, files)) LOG.info("{}: interrupted vacuum was {}", files.dat(), committed ? "completed" : "rolled back");
     }
 
-    /** @return false if there was nothing to do */
+    /**
+     * Completes a committed vacuum or removes the files of an uncommitted one.
+     *
+     * @return false if there was nothing to do
+     */
     static boolean completeOrRemove(Disk disk, VolumeFiles files) throws IOException {
         boolean committed = disk.exists(files.compactionCommit());
         boolean newDat = disk.exists(files.compactedDat());
         boolean newIdx = disk.exists(files.compactedIdx());
         if (!committed && !newDat && !newIdx) return false;
         if (committed) {
-            // A file that still has its temporary name was not renamed yet, or the rename was lost; both files were
-            // complete.
+            // Both files were complete. One that still has its temporary name was never renamed, or the rename was
+            // lost.
             if (newDat) disk.rename(files.compactedDat(), files.dat());
             syncBoth(disk, files);
             if (newIdx) disk.rename(files.compactedIdx(), files.idx());

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** A volume info file that cannot be parsed. */
+/** Thrown when a volume info file cannot be parsed. */
 public final class DamagedVolumeInfoException extends IOException {
     private static final long serialVersionUID = 1L;
 

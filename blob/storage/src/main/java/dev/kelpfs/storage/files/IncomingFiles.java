@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Files of a volume while they are received from another server. They are in a directory of their own beside the
- * volumes, where they are not opened, and replace the old files atomically, as the files of a vacuum do: after a crash
- * either the old files or the new ones are there. The next start removes incomplete ones. Used by one thread.
+ * A volume's files while they are being received from another server. They are staged in a separate directory next to
+ * the volumes, where they are not mounted, and replace the old files atomically in the same way as a vacuum: after a
+ * crash, either the old or the new files are present. Incomplete files are removed on the next start. Not thread-safe.
  */
 public final class IncomingFiles {
     private static final String DIRECTORY = ".kelp-incoming";
@@ -24,9 +24,9 @@ public final class IncomingFiles {
     }
 
     /**
-     * Creates the directory for the new files.
+     * Creates the staging directory.
      *
-     * @param target their final location; files of the volume that exist there stay in use
+     * @param target the final location; any existing files of the volume there remain in use
      */
     public static IncomingFiles begin(Disk disk, VolumeFiles target) throws IOException {
         IncomingFiles files = new IncomingFiles(disk, target.located(disk));
@@ -36,25 +36,25 @@ public final class IncomingFiles {
         return files;
     }
 
-    /** Removes what a crash left in a data or index directory. */
+    /** Removes crash leftovers from a data or index directory. */
     public static void removeLeftovers(Disk disk, Path directory) throws IOException {
         disk.deleteTree(directory.resolve(DIRECTORY));
     }
 
-    /** Where to write the new files. */
+    /** Returns the paths to write the new files to. */
     public VolumeFiles staged() {
         return staged;
     }
 
     /**
-     * Replaces the old files, if there are any, by the new ones. Both must be closed, and the new ones durable.
+     * Replaces the old files, if any, with the new ones. Both sets must be closed and the new files synced.
      *
-     * @throws IOException if the disk failed; the next start of the server finishes or undoes the step
+     * @throws IOException on a disk error; the next server start completes or rolls back the step
      */
     public void install() throws IOException {
         CompactionLeftovers.recover(disk, place);
         if (disk.exists(staged.vif())) disk.rename(staged.vif(), place.vif());
-        // Those of other data are ignored, so it does not matter whether a crash follows.
+        // Tombstones that belong to other data are ignored, so a crash after this point is harmless.
         disk.delete(place.tombstones());
         if (disk.exists(staged.tombstones())) disk.rename(staged.tombstones(), place.tombstones());
         disk.rename(staged.dat(), place.compactedDat());
@@ -66,7 +66,7 @@ public final class IncomingFiles {
         CompactionLeftovers.completeOrRemove(disk, place);
     }
 
-    /** Removes the new files, if they still exist. */
+    /** Deletes the staged files, if they still exist. */
     public void remove() throws IOException {
         for (Path file : new Path[] {staged.dat(), staged.idx(), staged.vif(), staged.tombstones()}) disk.delete(file);
     }

@@ -6,17 +6,17 @@ import dev.kelpfs.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Moves the index file of a volume that is not open to another directory, maybe on another disk. */
+/** Moves a closed volume's index file to another directory, possibly on another disk. */
 public final class IndexRelocation {
     private static final int PIECE_BYTES = 1 << 20;
 
     private IndexRelocation() {}
 
     /**
-     * Copies the file, then removes the old one. After a crash between, both exist and the old one is used.
+     * Copies the file, then deletes the original. After a crash in between, both exist and the original is used.
      *
-     * @param from the files with the current place of the index
-     * @param to the same volume with the new place
+     * @param from the volume's files with the current index location
+     * @param to the same volume with the new index location
      */
     public static void run(Disk disk, VolumeFiles from, VolumeFiles to) throws IOException {
         disk.delete(to.stagedIdx());

@@ -6,9 +6,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Recognises the index file of a large-disk build of SeaweedFS, whose rows have 17 bytes: key u64, low 32 bits of
- * the offset, its high byte, body length i32. Read as rows of 16 bytes it would look damaged, and a repair would
- * destroy it.
+ * Detects index files from SeaweedFS's large-disk build, whose rows are 17 bytes: key u64, low 32 bits of the offset,
+ * its high byte, body length i32. Read as 16-byte rows, such a file would look corrupt, and a repair would destroy it.
  *
  * <p>Source: docs/protocol/disk-format.md, Index file.
  */
@@ -18,7 +17,7 @@ public final class LargeIndexRows {
 
     private LargeIndexRows() {}
 
-    /** True if the first rows, read as rows of 17 bytes, match the records at their offsets. */
+    /** Returns whether the first rows, parsed as 17-byte rows, match the records at their offsets. */
     public static boolean areUsedIn(DiskFile idx, DiskFile dat) throws IOException {
         long size = idx.size();
         if (size == 0 || size % ROW_BYTES != 0) return false;

@@ -8,13 +8,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The data file of a volume that is not mounted, opened for reading only, with its superblock and record version. The
- * caller closes it.
+ * An unmounted volume's data file, opened read-only, with its superblock and record version. The caller must close it.
  */
 public record ReadOnlyDat(DiskFile file, Superblock superblock, RecordVersion version) implements AutoCloseable {
     /**
-     * @throws RefusedVolumeException if there is no such volume, if its format is not supported here, or if an
-     *     operation on its files was interrupted; the message says what to do
+     * Opens a volume's data file.
+     *
+     * @throws VolumeRejectedException if the volume does not exist, its format is unsupported, or an operation on its
+     *     files was interrupted; the message includes a remedy
      */
     public static ReadOnlyDat open(Disk disk, VolumeFiles files) throws IOException {
         if (!disk.exists(files.dat())) {

@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
-/** Reads records of any length in pieces of bounded size. */
+/** Reads records of any length using bounded buffers. */
 public final class RecordReader {
     private static final int PIECE_BYTES = 1 << 20;
     private static final int MAX_ARRAY_BYTES = Integer.MAX_VALUE - 8;
@@ -21,9 +21,9 @@ public final class RecordReader {
     private RecordReader() {}
 
     /**
-     * Reads everything but the data, without verifying it. The body must not be empty.
+     * Reads everything except the data, without verifying it. The body must not be empty.
      *
-     * @throws DamagedRecordException if it is not the expected record
+     * @throws CorruptRecordException if it is not the expected record
      */
     public static NeedleMetadata metadata(
             DiskFile file, Path path, RecordVersion version, long offset, long keyBits, int bodyBytes) throws IOException {
@@ -44,9 +44,9 @@ public final class RecordReader {
     }
 
     /**
-     * Reads a whole record and verifies it.
+     * Reads and verifies a whole record.
      *
-     * @throws DamagedRecordException if it is not the expected record, or its checksum fails
+     * @throws CorruptRecordException if it is not the expected record or fails its checksum
      */
     public static NeedleMetadata verify(
             DiskFile file, Path path, RecordVersion version, long offset, long keyBits, int bodyBytes) throws IOException {
@@ -73,9 +73,9 @@ public final class RecordReader {
     }
 
     /**
-     * Reads a whole record of any key.
+     * Reads a whole record with any key.
      *
-     * @throws DamagedRecordException if no record with this body length starts there, or its checksum fails
+     * @throws CorruptRecordException if no record with this body length starts at the offset, or it fails its checksum
      */
     public static RawRecord raw(DiskFile file, Path path, RecordVersion version, long offset, int bodyBytes) throws IOException {
         long bytes = version.recordBytes(bodyBytes);
@@ -83,7 +83,7 @@ public final class RecordReader {
         boolean mayBe = offset >= Superblock.BYTES && offset % RecordVersion.UNIT_BYTES == 0
                 && available >= bytes - version.paddingBytes(bodyBytes) && bytes <= MAX_ARRAY_BYTES;
         if (mayBe) {
-            // Checks the header before it allocates memory for a length that may be wrong.
+            // Check the header before allocating memory for a length that may be wrong.
             ByteBuffer head = ByteBuffer.allocate(NeedleHeader.BYTES);
             readFully(file, path, head, offset, offset);
             mayBe = NeedleHeader.decode(head, 0).bodyBytes() == bodyBytes;
@@ -95,20 +95,20 @@ public final class RecordReader {
     }
 
     /**
-     * True if an index row with body length {@code inRow} may belong to a record with body length {@code inRecord}.
-     * They can differ because a power loss can destroy the last byte of a row, and opening a volume checks only the
-     * last rows. Both lengths must then give the same record size. The position of the checksum depends on the length,
-     * so the checksum tells which of them is right.
+     * Returns whether an index row with body length {@code inRow} may belong to a record with body length
+     * {@code inRecord}. The two can differ because a power loss can destroy a row's last byte, and opening a volume
+     * checks only the last rows. Both lengths must still give the same record size. The checksum's position depends on
+     * the length, so the checksum shows which one is correct.
      */
     public static boolean isPossibleLength(RecordVersion version, int inRow, int inRecord) {
         return inRow > 0 && inRecord > 0 && version.recordBytes(inRow) == version.recordBytes(inRecord);
     }
 
     /**
-     * Returns the body length of a record whose row gives {@code inRow}: the length in the record itself if that gives
-     * the same record size, else {@code inRow}. Verifies nothing.
+     * Returns the body length of a record whose index row has {@code inRow}: the record's own length if that gives the
+     * same record size, otherwise {@code inRow}. Performs no verification.
      *
-     * @throws DamagedRecordException if the file ends before the record does
+     * @throws CorruptRecordException if the file ends inside the record
      */
     public static int bodyBytes(DiskFile file, Path path, RecordVersion version, long offset, int inRow) throws IOException {
         ByteBuffer header = ByteBuffer.allocate(NeedleHeader.BYTES);
@@ -117,7 +117,7 @@ public final class RecordReader {
         return isPossibleLength(version, inRow, inRecord) ? inRecord : inRow;
     }
 
-    /** Fills the buffer; its position is at the limit afterwards. */
+    /** Fills the buffer, leaving its position at the limit. */
     public static void readFully(DiskFile file, Path path, ByteBuffer target, long from, long recordOffset) throws IOException {
         int start = target.position();
         while (target.hasRemaining()) {
@@ -127,7 +127,7 @@ public final class RecordReader {
         }
     }
 
-    /** Bytes in front of the data. */
+    /** Returns the number of bytes that precede the data. */
     public static int headBytes(RecordVersion version) {
         return version == RecordVersion.V1 ? NeedleRecord.DATA_AT - Integer.BYTES : NeedleRecord.DATA_AT;
     }

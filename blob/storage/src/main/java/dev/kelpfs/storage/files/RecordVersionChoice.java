@@ -9,9 +9,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * Decides which record version is right if the superblock and the volume info file name different ones, because one of
- * them is damaged: the version in which more of the first records are valid. With the wrong one every record of the
- * volume would be unreadable.
+ * Determines the record version when the superblock and the volume info file disagree because one of them is corrupt.
+ * Picks the version under which more of the first records are valid; with the wrong version, every record would be
+ * unreadable.
  */
 public final class RecordVersionChoice {
     private static final int RECORDS = 16;
@@ -24,7 +24,7 @@ public final class RecordVersionChoice {
         this.path = path;
     }
 
-    /** The version in which more records are valid; the first one if they are equal. */
+    /** Returns the version under which more records are valid, or the first on a tie. */
     public RecordVersion between(RecordVersion first, RecordVersion second, Superblock superblock) throws IOException {
         return goodRecords(second, superblock) > goodRecords(first, superblock) ? second : first;
     }
@@ -39,7 +39,7 @@ public final class RecordVersionChoice {
             good++;
             at = end;
         }
-        // If there is only one record, its end tells versions 2 and 3 apart.
+        // With only one record, its end position distinguishes version 2 from version 3.
         return at == size ? good + 1 : good;
     }
 

@@ -3,8 +3,8 @@ package dev.kelpfs.storage.files;
 import java.io.IOException;
 
 /**
- * Files that this server does not open as a volume. The message says what they are and what to do. Other volumes are
- * still served.
+ * Thrown when this server will not open a set of files as a volume. The message describes the files and a remedy. Other
+ * volumes are still served.
  */
 public final class RefusedVolumeException extends IOException {
     private static final long serialVersionUID = 1L;

@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * Leading 8 bytes of a data file: version u8, replica placement u8, time to live (count u8, unit u8), compaction
- * revision u16, length of extra bytes u16. Extra bytes follow in versions 2 and 3 and are skipped; Kelp writes none.
+ * The first 8 bytes of a data file: version u8, replica placement u8, TTL (count u8, unit u8), compaction revision u16,
+ * extra length u16. In versions 2 and 3, the extra bytes follow and are skipped; Kelp never writes any.
  *
  * <p>Source: docs/protocol/disk-format.md, Superblock.
  */
@@ -24,12 +24,16 @@ public record Superblock(RecordVersion version, ReplicaPlacement placement, Ttl 
         if (extraBytes < 0 || extraBytes > MAX_U16) throw new IllegalArgumentException("extra length must fit in 16 bits, got " + extraBytes);
     }
 
-    /** The superblock of a new volume. */
+    /** Returns the superblock for a new volume. */
     public static Superblock fresh(ReplicaPlacement placement, Ttl ttl) {
         return new Superblock(RecordVersion.CURRENT, placement, ttl, 0, 0);
     }
 
-    /** @throws RefusedVolumeException if the file is too short for a superblock, or the version is unknown */
+    /**
+     * Reads a data file's superblock.
+     *
+     * @throws VolumeRejectedException if the file is too short or the version is unknown
+     */
     public static Superblock read(DiskFile dat, Path file) throws IOException {
         ByteBuffer head = ByteBuffer.allocate(BYTES);
         while (head.hasRemaining()) {
@@ -39,7 +43,11 @@ public record Superblock(RecordVersion version, ReplicaPlacement placement, Ttl 
         return decode(head, file);
     }
 
-    /** @throws RefusedVolumeException if the version is unknown */
+    /**
+     * Decodes a superblock.
+     *
+     * @throws VolumeRejectedException if the version is unknown
+     */
     public static Superblock decode(ByteBuffer in, Path file) throws RefusedVolumeException {
         int number = in.get(0) & 0xff;
         RecordVersion version = RecordVersion.of(number).orElseThrow(() -> new RefusedVolumeException(
@@ -48,12 +56,12 @@ public record Superblock(RecordVersion version, ReplicaPlacement placement, Ttl 
                 in.getShort(4) & MAX_U16, in.getShort(6) & MAX_U16);
     }
 
-    /** The superblock of the volume's files after one more vacuum. */
+    /** Returns the superblock for the volume's files after the next vacuum. */
     public static Superblock vacuumed(RecordVersion version, ReplicaPlacement placement, Ttl ttl, int revisionBefore) {
         return new Superblock(version, placement, ttl, revisionBefore + 1 & MAX_U16, 0);
     }
 
-    /** Changes one byte of an open data file, durably. The rest of the file may be written meanwhile. */
+    /** Durably updates the placement byte of an open data file. The rest of the file may be written concurrently. */
     public static void replacePlacement(DiskFile dat, ReplicaPlacement placement) throws IOException {
         dat.write(ByteBuffer.wrap(new byte[] {(byte) placement.toByte()}), 1);
         dat.sync();
@@ -67,12 +75,12 @@ public record Superblock(RecordVersion version, ReplicaPlacement placement, Ttl 
                 .flip();
     }
 
-    /** Where the first record starts. */
+    /** Returns the offset of the first record. */
     public long firstRecordAt() {
         return firstRecordAt(version);
     }
 
-    /** Where the first record starts if another file says that the records have this version. */
+    /** Returns the offset of the first record when the record version is overridden by another file. */
     public long firstRecordAt(RecordVersion recordVersion) {
         return recordVersion == RecordVersion.V1 ? BYTES : BYTES + (long) extraBytes;
     }

@@ -13,19 +13,19 @@ import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
 
 /**
- * The keys of deleted files whose records and index rows the vacuums of a volume have removed. Without them, a deleted file and one that
- * was never stored look the same to whoever compares two copies. Immutable.
+ * The keys of deleted files whose records and index rows were removed by vacuuming. Without them, a replica comparison
+ * cannot tell a deleted file from one that was never stored. Immutable.
  *
  * <p>Source: docs/protocol/disk-format.md, Tombstones.
  */
 public final class Tombstones {
-    /** Of the name of the file. */
+    /** File name suffix. */
     public static final String SUFFIX = ".tombstones";
 
-    /** More are not kept; the file is removed then. */
+    /** Maximum number of keys; beyond this the file is deleted. */
     public static final int MAX_KEYS = 4_000_000;
 
-    /** Those of a volume that was never vacuumed. */
+    /** The tombstones of a volume that has never been vacuumed. */
     public static final Tombstones NONE = new Tombstones(new long[0], 0);
 
     private static final int MAGIC = 0x4b54_4d31;
@@ -41,7 +41,10 @@ public final class Tombstones {
         this.vacuumEpochNanos = vacuumEpochNanos;
     }
 
-    /** Whether the file was deleted before the last vacuum. If the index has it, it was stored again since. */
+    /**
+     * Returns whether the file was deleted before the last vacuum. If it is also in the index, it has been stored again
+     * since.
+     */
     public boolean contains(long keyBits) {
         return Arrays.binarySearch(keys, keyBits) >= 0;
     }
@@ -51,17 +54,20 @@ public final class Tombstones {
         for (long key : keys) consumer.accept(key);
     }
 
-    /** When the last vacuum began, in nanoseconds since the epoch. Files stored later are not meant. */
+    /**
+     * Returns the start time of the last vacuum, in nanoseconds since the epoch. The tombstones do not apply to files
+     * stored later.
+     */
     public long vacuumEpochNanos() {
         return vacuumEpochNanos;
     }
 
     /**
-     * Reads those of a volume.
+     * Reads a volume's tombstones.
      *
-     * @param dat its data file
-     * @param revision how often it was vacuumed
-     * @return empty if there are none for this state of the volume, for example because another program has vacuumed it
+     * @param dat the volume's data file
+     * @param revision the volume's compaction revision
+     * @return empty if there are none for the volume's current state, for example because other software vacuumed it
      */
     public static Optional<Tombstones> read(Disk disk, VolumeFiles files, DiskFile dat, int revision) throws IOException {
         if (revision == 0) return Optional.of(NONE);
@@ -81,10 +87,10 @@ public final class Tombstones {
     }
 
     /**
-     * Reads the content of a file.
+     * Parses a tombstone file.
      *
-     * @param revision how often the volume was vacuumed
-     * @return empty if it is damaged or belongs to another revision
+     * @param revision the volume's compaction revision
+     * @return empty if the content is corrupt or belongs to another revision
      */
     public static Optional<Tombstones> parse(ByteBuffer content, int revision) {
         int keyBytes = content.remaining() - HEADER_BYTES - Integer.BYTES;
@@ -101,10 +107,10 @@ public final class Tombstones {
     }
 
     /**
-     * Replaces those of a volume that was just vacuumed, atomically and durably.
+     * Atomically and durably replaces the tombstones of a volume that was just vacuumed.
      *
-     * @param sortedKeys in ascending order as signed numbers, each once
-     * @param revision after the vacuum
+     * @param sortedKeys distinct keys in ascending signed order
+     * @param revision the compaction revision after the vacuum
      * @param datBytes length of the data file at the end of the vacuum
      */
     public static void write(Disk disk, VolumeFiles files, long[] sortedKeys, int revision, long datBytes, long vacuumEpochNanos)
@@ -138,7 +144,7 @@ public final class Tombstones {
         return bytes;
     }
 
-    /** Checksum of the bytes before the end that the vacuum has written; later writes do not change them. */
+    /** Returns a checksum of the last bytes written by the vacuum, which later writes do not change. */
     private static int identity(DiskFile dat, Path path, long datBytes) throws IOException {
         ByteBuffer end = ByteBuffer.allocate((int) Math.min(IDENTITY_BYTES, datBytes));
         RecordReader.readFully(dat, path, end, datBytes - end.capacity(), datBytes - end.capacity());

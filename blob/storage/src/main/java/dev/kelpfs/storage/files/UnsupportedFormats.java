@@ -7,14 +7,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** Detects volumes in formats that Kelp must not open as plain volumes, because their files have another meaning. */
+/** Detects volume formats that Kelp must not open as regular volumes, because it would misinterpret their files. */
 public final class UnsupportedFormats {
     private static final int LARGE_OFFSET_BYTES = 5;
     private static final Pattern SHARD = Pattern.compile("[0-9]{2}");
 
     private UnsupportedFormats() {}
 
-    /** @throws RefusedVolumeException if the info file names such a format */
+    /**
+     * Checks the volume info.
+     *
+     * @throws VolumeRejectedException if it indicates an unsupported format
+     */
     public static void refuse(VolumeFiles files, VolumeInfo info) throws RefusedVolumeException {
         if (info.remoteFiles() > 0) {
             throw new RefusedVolumeException(files.vif() + ": this volume's data is in a remote tier, which this release does not support;" + " download it using the server that uploaded it");
@@ -25,9 +29,10 @@ public final class UnsupportedFormats {
     }
 
     /**
-     * Checks a volume without data file, so that files that belong to data elsewhere are not taken for an empty volume.
+     * Checks a volume that has no data file, so that files whose data is stored elsewhere are not mistaken for an empty
+     * volume.
      *
-     * @throws RefusedVolumeException if the files show, or may have shown, that its data is stored in another place
+     * @throws VolumeRejectedException if the files indicate, or may have indicated, that the data is stored elsewhere
      */
     public static void refuseRemains(Disk disk, VolumeFiles files) throws IOException {
         try {
@@ -61,9 +66,9 @@ public final class UnsupportedFormats {
     }
 
     /**
-     * Checks files that do not say how many bytes their offsets have.
+     * Checks volumes whose info file does not specify the offset width.
      *
-     * @throws RefusedVolumeException if the index has the offsets of a large-disk build
+     * @throws VolumeRejectedException if the index was written by a large-disk build
      */
     public static void refuseLargeIndex(Disk disk, VolumeFiles files, DiskFile dat) throws IOException {
         if (!disk.exists(files.idx())) return;

@@ -4,7 +4,7 @@ import dev.kelpfs.disk.Disk;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The paths of the files of one volume. */
+/** The file paths of one volume. */
 public final class VolumeFiles {
     static final String TORN_SUFFIX = ".torn-";
 
@@ -15,7 +15,11 @@ public final class VolumeFiles {
     private final Path dat;
     private final Path idx;
 
-    /** @param indexDirectory the data directory unless another one is configured */
+    /**
+     * Creates the paths.
+     *
+     * @param indexDirectory the data directory, unless a separate index directory is configured
+     */
     public VolumeFiles(VolumeName name, Path dataDirectory, Path indexDirectory) {
         this.name = name;
         this.base = name.toString();
@@ -45,7 +49,7 @@ public final class VolumeFiles {
         return idx;
     }
 
-    /** New index file while it is being rebuilt. */
+    /** Returns the temporary path of the index file during a rebuild. */
     public Path stagedIdx() {
         return index(".idx.tmp");
     }
@@ -54,54 +58,56 @@ public final class VolumeFiles {
         return data(".vif");
     }
 
-    /** Marks an incoming copy as incomplete. */
+    /** Returns the marker for an incomplete incoming copy. */
     public Path note() {
         return data(".note");
     }
 
-    /** Sorted index of an erasure-coded volume; in either directory. */
+    /** Returns the possible paths of an erasure-coded volume's sorted index, which may be in either directory. */
     public List<Path> ecx() {
         return indexDirectory.equals(dataDirectory) ? List.of(data(".ecx")) : List.of(index(".ecx"), data(".ecx"));
     }
 
-    /** New data file of a running vacuum. */
+    /** Returns the new data file of a running vacuum. */
     public Path compactedDat() {
         return data(".cpd");
     }
 
-    /** New index file of a running vacuum. */
+    /** Returns the new index file of a running vacuum. */
     public Path compactedIdx() {
         return index(".cpx");
     }
 
-    /** Commit marker: a finished vacuum is replacing the old files. */
+    /** Returns the commit marker, which exists while a finished vacuum is replacing the old files. */
     public Path compactionCommit() {
         return data(".cpc");
     }
 
-    /** Keys of files that were deleted before a vacuum. */
+    /** Returns the file that lists the keys deleted before a vacuum. */
     public Path tombstones() {
         return data(Tombstones.SUFFIX);
     }
 
-    /** The same while it is being written. */
+    /** Returns the temporary path of the tombstone file while it is being written. */
     Path stagedTombstones() {
         return data(Tombstones.SUFFIX + ".tmp");
     }
 
-    /** Bytes that a repair cut off the data file at {@code offset}. */
+    /** Returns the file for the bytes that a repair truncated from the data file at {@code offset}. */
     public Path cutTail(long offset) {
         return data(TORN_SUFFIX + offset);
     }
 
-    /** Caches of SeaweedFS's other index types. They must be removed when the index file is rewritten. */
+    /**
+     * Returns the cache files of SeaweedFS's other index types, which must be deleted when the index file is rewritten.
+     */
     public List<Path> indexCaches() {
         return List.of(index(".ldb"), index(".rdb"), index(".sdx"), index(".cpldb"));
     }
 
     /**
-     * The same files with the actual place of the index: beside the data if it exists there, although another directory
-     * is configured.
+     * Resolves the actual index location: next to the data if an index exists there, even when another directory is
+     * configured.
      */
     public VolumeFiles located(Disk disk) {
         if (indexDirectory.equals(dataDirectory)) return this;
@@ -109,7 +115,7 @@ public final class VolumeFiles {
         return disk.exists(beside.idx()) ? beside : this;
     }
 
-    /** The same volume with its index beside its data. */
+    /** Returns these paths with the index next to the data. */
     VolumeFiles indexBesideData() {
         return new VolumeFiles(name, dataDirectory, dataDirectory);
     }

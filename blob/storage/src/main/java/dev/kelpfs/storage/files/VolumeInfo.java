@@ -4,15 +4,15 @@ import dev.kelpfs.storage.needle.RecordVersion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Content of a volume info file ({@code .vif}).
+ * The contents of a volume info file ({@code .vif}).
  *
  * @param remoteFiles number of files in a remote tier
- * @param version record version; 0 if it does not say, else it overrides the superblock's
+ * @param version the record version, which overrides the superblock's; 0 if unspecified
  * @param replication overrides the superblock's placement if not empty
- * @param offsetBytes 4 or 5, bytes of an offset in the index file; 0 if it does not say
+ * @param offsetBytes width of an index offset, 4 or 5; 0 if unspecified
  * @param datFileBytes length of the data file when it was erasure-coded
- * @param expireAtEpochSeconds 0 for never
- * @param coding how it was erasure-coded; null if it never was
+ * @param expireAtEpochSeconds the expiry time; 0 for never
+ * @param coding the erasure coding settings; null if the volume was never encoded
  */
 public record VolumeInfo(
         int remoteFiles,
@@ -24,12 +24,12 @@ public record VolumeInfo(
         boolean readOnly,
         boolean readOnlyCanDelete,
         @Nullable CodingInfo coding) {
-    /** Bytes of an offset in the index files of this build. */
+    /** Width of an index offset in this build, in bytes. */
     static final int OFFSET_BYTES = 4;
 
     public static final VolumeInfo NONE = new VolumeInfo(0, 0, "", 0, 0, 0, false, false, null);
 
-    /** The info of a new volume. */
+    /** Returns the info for a new volume. */
     public static VolumeInfo fresh(RecordVersion version, long expireAtEpochSeconds) {
         return new VolumeInfo(0, version.number(), "", OFFSET_BYTES, 0, expireAtEpochSeconds, false, false, null);
     }
@@ -39,19 +39,19 @@ public record VolumeInfo(
                 readOnly, readOnly && canDelete, coding);
     }
 
-    /** The same with another replica placement, which overrides that of the superblock. */
+    /** Returns a copy with a replica placement that overrides the superblock's. */
     public VolumeInfo withReplication(String digits) {
         return new VolumeInfo(remoteFiles, version, digits, offsetBytes, datFileBytes, expireAtEpochSeconds, readOnly, readOnlyCanDelete,
                 coding);
     }
 
-    /** The same after a data file of this length was erasure-coded. */
+    /** Returns a copy that records the erasure coding of a data file of the given length. */
     public VolumeInfo withCoding(CodingInfo newCoding, int recordVersion, long datBytes, long expireAtEpochSeconds) {
         return new VolumeInfo(remoteFiles, recordVersion, replication, offsetBytes, datBytes, expireAtEpochSeconds, readOnly,
                 readOnlyCanDelete, newCoding);
     }
 
-    /** True if shards were made of the volume. */
+    /** Returns whether the volume has been encoded into shards. */
     public boolean erasureCoded() {
         return coding != null;
     }

@@ -24,12 +24,12 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Reads and writes volume info files: JSON as SeaweedFS's protobuf library writes it.
+ * Reads and writes volume info files, in the JSON format produced by SeaweedFS's protobuf library.
  *
- * <p>The reader accepts numbers or texts for 64-bit members, camel and snake case, the two names of an older schema,
- * any white space, and missing or unknown members. It refuses a file that has an unknown member and also lacks a known
- * one: writers always write all members that they know, so the unknown name is the missing one, damaged. The writer
- * writes every member in a fixed order, and no others, because SeaweedFS refuses unknown ones.
+ * <p>The reader accepts numbers or strings for 64-bit fields, camel and snake case, two field names from an older
+ * schema, any whitespace, and missing or unknown fields. It rejects a file that has an unknown field and also lacks a
+ * known one: writers always emit every field they know, so the unknown name must be a corrupted form of the missing
+ * one. The writer emits all known fields in a fixed order and no others, because SeaweedFS rejects unknown fields.
  *
  * <p>Source: docs/protocol/disk-format.md, Volume info.
  */
@@ -38,7 +38,7 @@ public final class VolumeInfoFile {
     private static final int MAX_NAMES_CHARACTERS = 200;
     private static final JsonFactory JSON = new JsonFactory();
 
-    /** Members that every writer that knows them writes, whatever their values. */
+    /** Fields that any writer aware of them always emits, regardless of value. */
     private static final Set<String> NAMES = Set.of("files", "version", "replication", "bytesOffset", "datFileSize", "expireAtSec",
             "readOnly", "ecShardConfig", "readOnlyCanDelete");
     private static final Map<String, String> OTHER_NAMES = Map.ofEntries(
@@ -49,8 +49,8 @@ public final class VolumeInfoFile {
             Map.entry("read_only_can_delete", "readOnlyCanDelete"), Map.entry("ec_shard_config", "ecShardConfig"));
 
     /**
-     * The last text and its content. Most volumes of a server have the same text, so a start with thousands of volumes
-     * parses it only once; the text of a new volume is never parsed.
+     * Cache of the last parsed file. Most volumes on a server have identical content, so a startup with thousands of
+     * volumes parses it only once, and the content of a new volume is never parsed.
      */
     private static volatile Parsed last = Parsed.ofNewVolume();
 
@@ -64,8 +64,10 @@ public final class VolumeInfoFile {
     private VolumeInfoFile() {}
 
     /**
+     * Reads a volume info file.
+     *
      * @return empty if the file is missing or empty
-     * @throws DamagedVolumeInfoException if it cannot be parsed
+     * @throws CorruptVolumeInfoException if it cannot be parsed
      */
     public static Optional<VolumeInfo> read(Disk disk, Path path) throws IOException {
         try (DiskFile file = disk.open(path, Open.READ)) {
@@ -85,7 +87,11 @@ public final class VolumeInfoFile {
         }
     }
 
-    /** @param path for messages */
+    /**
+     * Parses volume info JSON.
+     *
+     * @param path used in error messages
+     */
     public static VolumeInfo parse(byte[] json, Path path) throws DamagedVolumeInfoException {
         try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), json)) {
             if (in.nextToken() != JsonToken.START_OBJECT) throw new DamagedVolumeInfoException(path, "not a JSON object", null);
@@ -117,10 +123,10 @@ public final class VolumeInfoFile {
         if (directory != null) disk.syncDirectory(directory);
     }
 
-    /** Returns the JSON text. Volumes with remote files are never written. */
+    /** Formats the info as JSON. Volumes with remote files are never written. */
     public static String format(VolumeInfo info) {
         if (info.remoteFiles() > 0) throw new IllegalArgumentException("cannot write volume info with remote files: " + info);
-        // Concatenated by hand: String.format loads the decimal symbols of the locale at every start.
+        // Concatenate manually, because String.format would load the locale's decimal symbols on every startup.
         return String.join(",", "{" + member("files", "[]"),
                 member("version", info.version()),
                 member("replication", quoted(info.replication())),
@@ -146,7 +152,7 @@ public final class VolumeInfoFile {
         return "\"" + value + "\"";
     }
 
-    /** The members in the order of the text. */
+    /** Collects the fields as they are parsed. */
     private static final class Members {
         private int remoteFiles;
         private int version;
@@ -174,11 +180,15 @@ public final class VolumeInfoFile {
                 case "readOnly" -> readOnly = booleanValue(in);
                 case "readOnlyCanDelete" -> canDelete = booleanValue(in);
                 case "ecShardConfig" -> coding = in.currentToken() == JsonToken.START_OBJECT ? coding(in) : null;
-                default -> { } // a newer schema may have more
+                default -> { } // A newer schema may add fields.
             }
         }
 
-        /** @throws DamagedVolumeInfoException if there is an unknown member and a known one is missing */
+        /**
+         * Checks for a corrupt field name.
+         *
+         * @throws CorruptVolumeInfoException if there is an unknown field and a known one is missing
+         */
         void refuseDamagedName(Path path) throws DamagedVolumeInfoException {
             Set<String> missing = new TreeSet<>(NAMES);
             missing.removeAll(known);

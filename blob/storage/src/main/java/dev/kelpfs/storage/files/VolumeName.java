@@ -5,14 +5,14 @@ import dev.kelpfs.core.VolumeId;
 import java.util.Optional;
 
 /**
- * The base name of a volume's files: {@code 7} in the default collection, else {@code pictures_7}.
+ * The base name of a volume's files: {@code 7} in the default collection, otherwise for example {@code pictures_7}.
  *
- * <p>Source: docs/protocol/disk-format.md, Files of a volume.
+ * <p>Source: docs/protocol/disk-format.md, Volume files.
  */
 public record VolumeName(CollectionName collection, VolumeId id) {
     /**
-     * Parses a base name; empty if it is not one. Collections may contain underscores, so the last one separates the
-     * id.
+     * Parses a base name, or returns empty if it is invalid. Collection names may contain underscores, so the last one
+     * delimits the id.
      */
     public static Optional<VolumeName> parse(String base) {
         int underscore = base.lastIndexOf('_');

@@ -9,15 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Removes the files of a volume (docs/protocol/disk-format.md, Removing a volume). */
+/** Deletes a volume's files (docs/protocol/disk-format.md, Removing a volume). */
 public final class VolumeRemoval {
     private VolumeRemoval() {}
 
     /**
-     * Removes all files of a plain volume, the data first and durably. After a crash half-way either {@code .note}
-     * exists and the next start continues the removal, or there is an index without data, which no server opens. So a
-     * deleted volume does not reappear. The volume info file stays if the volume has shards in the same place, because
-     * they share it.
+     * Deletes all files of a regular volume, durably deleting the data file first. After a crash midway, either
+     * {@code .note} exists and the next start resumes the removal, or an index without data remains, which no server
+     * opens. Either way, a deleted volume never reappears. The volume info file is kept if shards in the same directory
+     * share it.
      */
     public static void removeAll(Disk disk, VolumeFiles files) throws IOException {
         mark(disk, files);
@@ -31,7 +31,7 @@ public final class VolumeRemoval {
         }
         if (hasShards(disk, files)) {
             VolumeInfo info = VolumeInfoFile.read(disk, files.vif()).orElse(VolumeInfo.NONE);
-            // If the volume is decoded from its shards later, it must take writes.
+            // The volume must be writable if it is later decoded from its shards.
             if (info.readOnly()) VolumeInfoFile.write(disk, files.vif(), info.withReadOnly(false, false, info.expireAtEpochSeconds()));
         } else {
             paths.add(files.vif());
@@ -54,14 +54,14 @@ public final class VolumeRemoval {
         try {
             disk.open(files.note(), Open.CREATE).close();
         } catch (DiskFullException full) {
-            // A full disk is the usual reason to remove volumes, so this failure is ignored. After a crash the index
-            // file must then be removed by hand.
+            // Ignore this, since a full disk is the usual reason for deleting volumes. After a crash, the index file
+            // must then be deleted manually.
             return;
         }
         disk.syncDirectory(files.dataDirectory());
     }
 
-    /** What repairs cut off the data file, and files that did not get their final names because of a crash. */
+    /** Returns the tails that repairs truncated from the data file, and temporary files left by a crash. */
     private static List<Path> leftovers(Disk disk, VolumeFiles files) throws IOException {
         List<Path> found = new ArrayList<>();
         for (Path directory : new TreeSet<>(List.of(files.dataDirectory(), files.indexDirectory()))) {

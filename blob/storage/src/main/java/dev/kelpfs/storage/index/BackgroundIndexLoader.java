@@ -6,13 +6,13 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts rows into an index on a background thread, in the order in which they were passed, while the caller reads more
- * of them. The queue is bounded and its arrays are reused. {@link #take} and {@link #finish} are called by one thread.
+ * Inserts rows into an index in order on a background thread while the caller reads more. The queue is bounded and its
+ * arrays are reused. {@link #submit} and {@link #finish} must be called from a single thread.
  */
 final class BackgroundIndexLoader {
     private static final int MAX_QUEUED = 32;
 
-    /** A queued batch of rows; the last one is empty. */
+    /** A queued batch of rows. An empty batch marks the end. */
     private static final class Load {
         final long[] keys;
         final long[] entries;
@@ -29,7 +29,7 @@ final class BackgroundIndexLoader {
     private final BlockingQueue<Load> empty = new ArrayBlockingQueue<>(MAX_QUEUED);
     private final BlockingQueue<Load> full = new ArrayBlockingQueue<>(MAX_QUEUED);
     private final Thread thread;
-    /** Written by the background thread, read by others after it has ended. */
+    /** Written by the background thread; read by others after it has terminated. */
     private @Nullable Throwable failure;
 
     private BackgroundIndexLoader(NeedleIndex index, RowBatch.Observer observer, int mostRows, ThreadFactory threads) {
@@ -40,11 +40,10 @@ final class BackgroundIndexLoader {
     }
 
     /**
-     * Starts the thread.
+     * Starts the loader thread.
      *
      * @param observer called for each row on the background thread
-     * @return null if there is not enough memory, or no more threads can be started: the caller then has to do the work
-     *     itself
+     * @return null if memory or threads are exhausted, in which case the caller must do the work itself
      */
     static @Nullable BackgroundIndexLoader start(NeedleIndex index, RowBatch.Observer observer, int mostRows, ThreadFactory threads) {
         try {
@@ -56,7 +55,9 @@ final class BackgroundIndexLoader {
         }
     }
 
-    /** Queues the rows from {@code from} on; the arrays may be changed afterwards. Waits while the queue is full. */
+    /**
+     * Queues the rows starting at {@code from}, blocking while the queue is full. The arrays may be reused afterwards.
+     */
     void take(long[] keys, long[] entries, int from, int count) {
         Load load = next(empty);
         System.arraycopy(keys, from, load.keys, 0, count);
@@ -65,7 +66,7 @@ final class BackgroundIndexLoader {
         full.add(load);
     }
 
-    /** Waits until all rows are in the index. Throws what went wrong there. */
+    /** Waits until all rows are in the index and rethrows any failure. */
     void finish() {
         Load last = next(empty);
         last.count = 0;
@@ -85,7 +86,7 @@ final class BackgroundIndexLoader {
 
     private void work() {
         for (Load load = next(full); load.count > 0; load = next(full)) {
-            // After a failure the remaining rows are discarded, so that the caller does not wait for this thread.
+            // After a failure, discard the remaining rows so that the caller does not block.
             if (failure == null) apply(load);
             empty.add(load);
         }
@@ -99,7 +100,7 @@ final class BackgroundIndexLoader {
         }
     }
 
-    /** Opening a volume cannot be cancelled, so an interrupt is delayed until it is finished. */
+    /** Opening a volume cannot be cancelled, so interrupts are deferred until it finishes. */
     private static Load next(BlockingQueue<Load> from) {
         boolean interrupted = false;
         try {

@@ -4,25 +4,24 @@ import dev.kelpfs.disk.DiskFile;
 import java.io.IOException;
 
 /**
- * Estimates the number of keys in an index file from a few samples of it. An index that is created with the right size
- * is filled in three quarters of the time that a growing one needs; one sized for every row would waste memory on
- * overwrites and deletions.
+ * Estimates the number of keys in an index file by sampling. A presized index loads in three quarters of the time that
+ * a growing one needs, whereas sizing for every row would waste memory on overwrites and deletions.
  */
 public final class ExpectedKeys {
     private static final int STRETCHES = 32;
     private static final int STRETCH_ROWS = 4096;
-    /** Concurrent writers mix up the order of their keys by no more rows than this. */
+    /** Maximum distance, in rows, by which concurrent writers reorder their keys. */
     private static final int MIXED_ROWS = 64;
     /**
-     * Share of the rows that is assumed if the order of the keys tells nothing. An index that has to grow a little does
-     * no harm.
+     * Fraction of rows assumed to be distinct keys when the key order is inconclusive. A slightly undersized index is
+     * harmless.
      */
     private static final double MIN_SHARE = 0.75;
 
     private ExpectedKeys() {}
 
     /**
-     * Reads 2 MB at most.
+     * Estimates the key count, reading at most 2 MB.
      *
      * @param rows number of rows in the file
      */
@@ -35,8 +34,7 @@ public final class ExpectedKeys {
             IndexFile.walk(idx, first, first + STRETCH_ROWS, (number, keyBits, entry) -> {
                 int at = (int) (number - first);
                 keys[at] = keyBits;
-                // Keys are assigned in ascending order, so a key that is not larger than those shortly before it is a
-                // repeated one.
+                // Keys are assigned in ascending order, so a key that is not larger than recent ones is a repeat.
                 boolean isLarger = at < MIXED_ROWS || Long.compareUnsigned(keyBits, keys[at - MIXED_ROWS]) > 0;
                 if (IndexEntry.isLive(entry) && isLarger) fresh[0]++;
             });

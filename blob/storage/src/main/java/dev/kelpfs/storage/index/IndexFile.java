@@ -13,14 +13,18 @@ public final class IndexFile {
     /** Called for each row. */
     @FunctionalInterface
     public interface Rows {
-        /** @param number position of the row in the file, from 0 */
+        /**
+         * Visits a row.
+         *
+         * @param number the row's zero-based position in the file
+         */
         void row(long number, long keyBits, long entry) throws IOException;
     }
 
     /**
-     * Reads whole rows from row {@code first} to the end of the file; an incomplete row at the end is skipped.
+     * Reads complete rows from row {@code first} to the end of the file, skipping a trailing partial row.
      *
-     * @return number of whole rows in the file
+     * @return the number of complete rows in the file
      */
     public static long walk(DiskFile file, long first, Rows rows) throws IOException {
         long count = file.size() / IndexRow.BYTES;

@@ -3,8 +3,8 @@ package dev.kelpfs.storage.index;
 import java.nio.ByteBuffer;
 
 /**
- * One row of an index file, 16 bytes: key u64, offset u32 in units of 8 bytes, body length i32. A deletion has body
- * length -1 and the offset of its marker.
+ * A 16-byte index file row: key u64, offset u32 in 8-byte units, body length i32. A deletion has body length -1 and the
+ * offset of its marker.
  */
 public final class IndexRow {
     public static final int BYTES = 16;
@@ -18,12 +18,12 @@ public final class IndexRow {
         out.putLong(keyBits).putLong(entry);
     }
 
-    /** Key of the row that starts at {@code at}. */
+    /** Returns the key of the row that starts at {@code at}. */
     public static long keyBits(ByteBuffer in, int at) {
         return in.getLong(at);
     }
 
-    /** Offset and body length of the row that starts at {@code at}; see {@link IndexEntry}. */
+    /** Returns the offset and body length of the row that starts at {@code at}; see {@link IndexEntry}. */
     public static long entry(ByteBuffer in, int at) {
         return in.getLong(at + ENTRY_AT);
     }

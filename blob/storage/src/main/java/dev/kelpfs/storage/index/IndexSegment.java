@@ -3,16 +3,16 @@ package dev.kelpfs.storage.index;
 import java.util.Arrays;
 
 /**
- * The entries whose scrambled keys begin with the same few bits, in ascending order of those keys. Every entry has a
- * home slot, where its key would be if the keys were spread evenly. It is in that slot or after it, and all slots
- * between the two are taken. So a search starts at the home slot and ends at the key, at a larger key, or at an empty
- * slot. Slots past the last home slot take entries that are pushed over the end.
+ * The entries whose scrambled keys share a short bit prefix, sorted by scrambled key. Each entry has a home slot, where
+ * it would be if the keys were evenly distributed. It is stored in or after that slot, with no empty slots in between,
+ * so a search starts at the home slot and stops at the key, a larger key or an empty slot. Spare slots after the last
+ * home slot hold the overflow.
  */
 final class IndexSegment {
-    /** Returned by {@link #put} if the segment must grow first. It differs from all entries, as its offset is 0. */
+    /** Returned by {@link #put} if the segment must grow first. Never a valid entry, since its offset is 0. */
     static final long NO_ROOM = 1;
 
-    /** Heap bytes of a segment beside its chunk numbers. */
+    /** Heap overhead of a segment, excluding its chunk numbers. */
     static final int OVERHEAD_BYTES = 64;
 
     private static final int MAX_CHUNKS = 64;
@@ -20,12 +20,12 @@ final class IndexSegment {
 
     private int depth;
     private long prefix;
-    /** Replaced as a whole when the segment grows, so that a reader sees either the old array or the new one. */
+    /** Replaced atomically when the segment grows, so that a reader sees either the old or the new array. */
     private int[] chunks;
     private int count;
 
     /**
-     * Creates an empty segment, on new slots, for all keys that begin with the {@code depth} bits of {@code prefix}.
+     * Creates an empty segment with new slots for all keys that start with the {@code depth} bits of {@code prefix}.
      */
     IndexSegment(SlotStore slots, int depth, long prefix, int expectedEntries) {
         this(depth, prefix, new int[chunksFor(expectedEntries)]);
@@ -42,12 +42,12 @@ final class IndexSegment {
         return depth;
     }
 
-    /** The bits with which all keys of this segment begin, as a number. */
+    /** Returns the bit prefix shared by all keys in this segment. */
     long prefix() {
         return prefix;
     }
 
-    /** First scrambled key after those of this segment; 0 after the last. */
+    /** Returns the first scrambled key beyond this segment, or 0 for the last segment. */
     long endOrder() {
         return depth == 0 ? 0 : (prefix + 1) << (Long.SIZE - depth);
     }
@@ -67,7 +67,7 @@ final class IndexSegment {
         return IndexEntry.ABSENT;
     }
 
-    /** Sets an entry; returns the previous one, {@link IndexEntry#ABSENT} or {@link #NO_ROOM}. */
+    /** Sets an entry and returns the previous one, {@link IndexEntry#ABSENT} or {@link #NO_SPACE}. */
     long put(SlotStore slots, long order, long entry) {
         int end = capacity();
         for (int at = home(order, depth, end); at < end; at++) {
@@ -98,7 +98,7 @@ final class IndexSegment {
         return true;
     }
 
-    /** Moves the slots from {@code at} on up by one, into the empty one; chunk by chunk from the end. */
+    /** Shifts the slots starting at {@code at} up by one into the empty slot, working backwards chunk by chunk. */
     private void shiftUp(SlotStore slots, int at, int empty) {
         int hole = empty;
         while (hole > at) {
@@ -112,14 +112,14 @@ final class IndexSegment {
         }
     }
 
-    /** True if a full segment should grow; false if it should be split. */
+    /** Returns whether a full segment should grow rather than split. */
     boolean mayGrow() {
         return chunks.length < MAX_CHUNKS;
     }
 
     /**
-     * Grows by an eighth, in place and without using the heap, because with a full volume the garbage collector would
-     * be kept busy. If there is not enough memory, nothing changes.
+     * Grows by an eighth, in place and off-heap, to avoid GC pressure while a large volume fills. Nothing changes if
+     * memory is exhausted.
      */
     void grow(SlotStore slots) {
         int chunkCount = needed(slots, depth, 0, count, chunks.length + Math.max(1, chunks.length / 8));
@@ -130,8 +130,8 @@ final class IndexSegment {
     }
 
     /**
-     * Keeps the lower half of its keys and moves the upper half to a new segment. If there is not enough memory,
-     * nothing changes.
+     * Keeps the lower half of the key range and moves the upper half to a new segment. Nothing changes if memory is
+     * exhausted.
      */
     IndexSegment split(SlotStore slots) {
         int lower = lowerHalf(slots);
@@ -158,7 +158,7 @@ final class IndexSegment {
         return upper;
     }
 
-    /** Number of keys whose next bit is 0. */
+    /** Returns the number of keys whose next bit is 0. */
     private int lowerHalf(SlotStore slots) {
         int lower = 0;
         int end = capacity();
@@ -171,8 +171,8 @@ final class IndexSegment {
     }
 
     /**
-     * Number of chunks, at least {@code least}, that a segment of depth {@code itsDepth} needs for these entries of
-     * this segment.
+     * Returns the number of chunks, at least {@code minChunks}, that a segment of depth {@code targetDepth} needs to
+     * hold the given entries.
      */
     private int needed(SlotStore slots, int itsDepth, int first, int last, int least) {
         int chunkCount = least;
@@ -180,7 +180,7 @@ final class IndexSegment {
         return chunkCount;
     }
 
-    /** True if every one of these entries gets a slot when {@link #spread} places them. */
+    /** Returns whether {@link #spread} would find a slot for each of the given entries. */
     private boolean fit(SlotStore slots, int itsDepth, int first, int last, int slotsThere) {
         int next = 0;
         int end = capacity();
@@ -192,7 +192,7 @@ final class IndexSegment {
         return true;
     }
 
-    /** Fills an empty segment with all entries of a packed one from {@code first} on. */
+    /** Fills this empty segment with a packed segment's entries, starting at {@code first}. */
     private void takeFrom(IndexSegment packed, SlotStore slots, int first) {
         count = packed.count - first;
         for (int i = 0; i < count; i++) {
@@ -207,7 +207,7 @@ final class IndexSegment {
         return 1 + entries * 5 / 4 / SlotStore.CHUNK_SLOTS;
     }
 
-    /** All entries in ascending order: scrambled key, entry, scrambled key, entry ... */
+    /** Returns all entries in ascending order, as alternating scrambled keys and entries. */
     long[] content(SlotStore slots) {
         long[] all = new long[2 * capacity()];
         for (int i = 0; i < chunks.length; i++) slots.read(chunks[i], all, 2 * SlotStore.CHUNK_SLOTS * i);
@@ -222,9 +222,9 @@ final class IndexSegment {
     }
 
     /**
-     * Moves every entry to its place: first all to the upper end, then, the lowest first, down to their home slots or
-     * the next free slot. This fails if an entry would have to move up, because those after it have no room
-     * either; callers check that before.
+     * Redistributes the entries: packs them at the upper end, then moves each one, lowest first, down to its home slot
+     * or the next free slot. Fails if an entry would have to move up, since there would be no space for those after it;
+     * callers check this beforehand.
      */
     private void spread(SlotStore slots) {
         packUp(slots);

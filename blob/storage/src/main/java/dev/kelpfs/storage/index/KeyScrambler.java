@@ -1,9 +1,6 @@
 package dev.kelpfs.storage.index;
 
-/**
- * A secret bijection of 64-bit numbers that spreads any pattern of keys evenly. No two keys collide, and it can be
- * inverted.
- */
+/** A keyed bijection on 64-bit values that distributes any key pattern evenly. It is collision-free and invertible. */
 final class KeyScrambler {
     private static final long FIRST = 0xbf58476d1ce4e5b9L;
     private static final long FIRST_INVERSE = inverse(FIRST);
@@ -31,7 +28,7 @@ final class KeyScrambler {
         return (x ^ x >>> 32) ^ secret;
     }
 
-    // Each Newton step doubles the number of correct low bits; an odd number is its own inverse in the lowest three.
+    // Each Newton step doubles the number of correct low bits; an odd number is its own inverse modulo 8.
     private static long inverse(long odd) {
         long x = odd;
         for (int i = 0; i < 5; i++) x *= 2 - odd * x;

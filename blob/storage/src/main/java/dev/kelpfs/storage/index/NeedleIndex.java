@@ -3,27 +3,28 @@ package dev.kelpfs.storage.index;
 import java.util.concurrent.locks.StampedLock;
 
 /**
- * Index of one volume in memory: key to {@link IndexEntry}. One writer at a time, any number of concurrent readers.
+ * A volume's in-memory index, mapping keys to {@link IndexEntry} values. Supports one writer and any number of
+ * concurrent readers.
  *
- * <p>Structure: keys are scrambled by a secret bijection, and the entries are sorted by scrambled key, in segments that
- * each hold a range of them. Inside a segment an entry is at or shortly after the slot where its scrambled key would
- * be if all were spread evenly, so a look-up reads one directory word, one segment and mostly one cache line of slots.
- * A full segment grows by an eighth, in place, and is split in two at about 3,500 entries. No step moves more than one
- * segment, which bounds the pause to some ten microseconds, and no step doubles anything but the directory, which has a
- * few words per segment. Slots are outside the heap, in chunks of 64, so that the garbage collector does not scan them.
- * With 16 bytes per slot and 80 to 90 % of them used, a needle takes some 19 bytes.
+ * <p>Structure: keys are scrambled by a secret bijection, and entries are sorted by scrambled key in segments that each
+ * cover a key range. Within a segment, an entry is at or just after the slot where it would be if the keys were evenly
+ * distributed, so a lookup reads one directory word, one segment and usually one cache line of slots. A full segment
+ * grows in place by an eighth, and splits in two at about 3,500 entries. No operation moves more than one segment,
+ * which bounds pauses to tens of microseconds, and only the directory, at a few words per segment, ever doubles. Slots
+ * are allocated off-heap in chunks of 64, so the garbage collector does not scan them. At 16 bytes per slot and an 80
+ * to 90% load factor, a needle takes about 19 bytes.
  *
- * <p>Why not sorted runs: keys mostly ascend, but a look-up then needs a binary search in every run; the scrambled
- * order costs the same for every pattern of keys. Why a secret: clients choose keys, and must not be able to direct
- * them all to one segment.
+ * <p>Sorted runs would suit mostly ascending keys, but a lookup would need a binary search in every run, whereas the
+ * scrambled order costs the same for any key pattern. The bijection is secret because clients choose keys and must not
+ * be able to direct them all to one segment.
  *
- * <p>Readers use optimistic reads, so they never stop the writer. Slots are freed only by {@link #close}, which the
- * caller must call after the last reader has finished.
+ * <p>Readers use optimistic reads and never block the writer. Slots are freed only by {@link #close}, which must be
+ * called after the last reader has finished.
  */
 public final class NeedleIndex implements AutoCloseable {
     private static final int MAX_DIRECTORY_BITS = 24;
 
-    /** Most keys that a segment is created for if their number is known in advance. */
+    /** Maximum number of keys per segment when presizing. */
     private static final int EXPECTED_IN_SEGMENT = 3000;
 
     private final KeyScrambler scrambler;
@@ -35,13 +36,19 @@ public final class NeedleIndex implements AutoCloseable {
     private long count;
     private int segments;
 
-    /** @param secret any random number; makes the order of keys unpredictable */
+    /**
+     * Creates an empty index.
+     *
+     * @param secret a random number that makes the key order unpredictable
+     */
     public NeedleIndex(long secret) {
         this(secret, 0);
     }
 
     /**
-     * @param expected number of keys that will be added; they are added faster if there is enough room from the start
+     * Creates a presized index.
+     *
+     * @param expected the number of keys to be added; presizing makes adding them faster
      */
     public NeedleIndex(long secret, long expected) {
         this(secret, expected, new SlotStore());
@@ -62,7 +69,7 @@ public final class NeedleIndex implements AutoCloseable {
         }
     }
 
-    /** Entry of the key, {@link IndexEntry#ABSENT} if there is none. Any thread. */
+    /** Returns the key's entry, or {@link IndexEntry#ABSENT} if there is none. May be called from any thread. */
     public long find(long keyBits) {
         long order = scrambler.scramble(keyBits);
         long stamp = lock.tryOptimisticRead();
@@ -71,7 +78,7 @@ public final class NeedleIndex implements AutoCloseable {
                 long entry = segmentOf(order).find(slots, order);
                 if (lock.validate(stamp)) return entry;
             } catch (IndexOutOfBoundsException | NullPointerException halfWritten) {
-                // A writer was active and this read may be inconsistent; the read lock below waits for the writer.
+                // Raced with a writer and saw inconsistent state; fall back to the read lock below.
             }
         }
         stamp = lock.readLock();
@@ -82,7 +89,7 @@ public final class NeedleIndex implements AutoCloseable {
         }
     }
 
-    /** The scrambled key, unsigned: keys that are neighbours in this order are neighbours in memory. */
+    /** Returns the unsigned scrambled key. Keys that are adjacent in this order are adjacent in memory. */
     long order(long keyBits) {
         return scrambler.scramble(keyBits);
     }
@@ -93,10 +100,10 @@ public final class NeedleIndex implements AutoCloseable {
     }
 
     /**
-     * Sets the entry of a key.
+     * Sets a key's entry.
      *
-     * @param entry not {@link IndexEntry#ABSENT}
-     * @return the entry it had before, or {@link IndexEntry#ABSENT}
+     * @param entry must not be {@link IndexEntry#ABSENT}
+     * @return the previous entry, or {@link IndexEntry#ABSENT}
      */
     public long put(long keyBits, long entry) {
         if (entry >>> 32 == 0) throw new IllegalArgumentException("entry must have a non-zero offset");
@@ -110,11 +117,10 @@ public final class NeedleIndex implements AutoCloseable {
     }
 
     /**
-     * Applies a row of an index file: the row of a deletion marks the needle as deleted if it is live, any other row
-     * sets the entry of its key.
+     * Applies an index file row. A deletion row marks a live needle as deleted; any other row sets the key's entry.
      *
-     * @param entry of the row; its offset may be 0 in a deletion
-     * @return the entry that the key had before, or {@link IndexEntry#ABSENT}
+     * @param entry the row's entry; its offset may be 0 for a deletion
+     * @return the previous entry, or {@link IndexEntry#ABSENT}
      */
     public long apply(long keyBits, long entry) {
         long stamp = lock.writeLock();
@@ -125,7 +131,7 @@ public final class NeedleIndex implements AutoCloseable {
         }
     }
 
-    /** Applies the rows from {@code from} (inclusive) to {@code to} (exclusive), one after another; readers wait. */
+    /** Applies the rows from {@code from} (inclusive) to {@code to} (exclusive) in order, blocking readers. */
     void applyAll(long[] keys, long[] entries, int from, int to, RowBatch.Observer observer) {
         long stamp = lock.writeLock();
         try {
@@ -163,7 +169,7 @@ public final class NeedleIndex implements AutoCloseable {
         if (1 << segment.depth() == directory.length) doubleDirectory();
         IndexSegment upper = segment.split(slots);
         segments++;
-        // The directory words of a segment are adjacent; the upper half of them now points to the new segment.
+        // A segment's directory words are contiguous; point the upper half at the new segment.
         int width = directory.length >>> upper.depth();
         int first = (int) upper.prefix() * width;
         for (int i = 0; i < width; i++) directory[first + i] = upper;
@@ -178,7 +184,7 @@ public final class NeedleIndex implements AutoCloseable {
         directory = wider;
     }
 
-    /** Number of keys, deleted ones included. */
+    /** Returns the number of keys, including deleted ones. */
     public long count() {
         long stamp = lock.readLock();
         try {
@@ -188,7 +194,7 @@ public final class NeedleIndex implements AutoCloseable {
         }
     }
 
-    /** Memory in bytes, inside and outside the heap. */
+    /** Returns the on-heap and off-heap memory usage in bytes. */
     public long memoryBytes() {
         long stamp = lock.readLock();
         try {
@@ -205,8 +211,8 @@ public final class NeedleIndex implements AutoCloseable {
     }
 
     /**
-     * Visits each key that exists during the whole call once, in no particular order. Writers wait while a segment is
-     * copied, but not for the visitor; concurrent changes may be seen or not.
+     * Visits each key that exists throughout the call exactly once, in no particular order. Writers are blocked while a
+     * segment is copied, but not while the visitor runs. Concurrent changes may or may not be seen.
      */
     public void forEach(Visitor visitor) {
         long from = 0;
@@ -224,7 +230,7 @@ public final class NeedleIndex implements AutoCloseable {
         } while (from != 0);
     }
 
-    /** Frees the memory. The index must not be used any more. */
+    /** Frees the memory. The index must not be used afterwards. */
     @Override
     public void close() {
         slots.close();

@@ -4,9 +4,9 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the rows of an index file into an index, grouped for the processor's caches. Keys are scattered over the index,
- * so rows that are added in file order miss the caches one by one. Here the rows for the same part of the index are
- * collected first and then added together. Rows of the same key keep their order. Used by one thread, which closes it.
+ * Inserts index file rows into an index in cache-friendly batches. Keys are scattered across the index, so inserting in
+ * file order misses the CPU cache on every row. This class buffers the rows for each part of the index and inserts them
+ * together, preserving the order of rows with the same key. Confined to one thread, which must close it.
  */
 public final class RowBatch implements AutoCloseable {
     private static final int MAX_PARTS_BITS = 11;
@@ -16,23 +16,29 @@ public final class RowBatch implements AutoCloseable {
     private final NeedleIndex index;
     private final Observer observer;
     private final int partsBits;
-    /** The rows of a part are adjacent, from its number times {@link #ROWS_IN_PART} on. */
+    /** Each part's rows are contiguous, starting at the part number times {@link #ROWS_PER_PART}. */
     private final long[] keys;
     private final long[] entries;
     private final int[] counts;
     private final @Nullable BackgroundIndexLoader second;
 
-    /** Called for each row after it was added to the index. */
+    /** Called for each row after it has been added to the index. */
     @FunctionalInterface
     public interface Observer {
-        /** @param before the entry that the key had, or {@link IndexEntry#ABSENT} */
+        /**
+         * Receives a row.
+         *
+         * @param before the key's previous entry, or {@link IndexEntry#ABSENT}
+         */
         void row(long keyBits, long entry, long before);
     }
 
     /**
-     * @param expectedRows approximate number of rows; determines the memory, 8 MB at most
-     * @param twoThreads whether a second thread may add rows to the index, and call the observer, while this one
-     *     collects; if no thread can be started, this one does both
+     * Creates a batch.
+     *
+     * @param expectedRows approximate row count, which determines the buffer size (at most 8 MB)
+     * @param twoThreads whether a second thread may insert rows and call the observer while this one collects them; if
+     *     no thread can be started, this thread does both
      */
     public RowBatch(NeedleIndex index, long expectedRows, boolean twoThreads, Observer observer) {
         this(index, expectedRows, twoThreads, observer, THREADS);
@@ -50,7 +56,7 @@ public final class RowBatch implements AutoCloseable {
         second = twoThreads ? BackgroundIndexLoader.start(index, observer, ROWS_IN_PART, threads) : null;
     }
 
-    /** Takes a row, see {@link NeedleIndex#apply}; it may be added to the index only later. */
+    /** Buffers a row for later insertion; see {@link NeedleIndex#apply}. */
     public void add(long keyBits, long entry) {
         int part = partsBits == 0 ? 0 : (int) (index.order(keyBits) >>> (Long.SIZE - partsBits));
         int at = part * ROWS_IN_PART + counts[part]++;
@@ -59,7 +65,7 @@ public final class RowBatch implements AutoCloseable {
         if (counts[part] == ROWS_IN_PART) flush(part);
     }
 
-    /** Adds the collected rows to the index. */
+    /** Flushes the buffered rows to the index. */
     @Override
     public void close() {
         for (int part = 0; part < counts.length; part++) flush(part);

@@ -4,7 +4,7 @@ import dev.kelpfs.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Reads the rows of an index file one at a time, for comparisons with other data. Used by one thread. */
+/** A cursor over the rows of an index file, for comparing them with other data. Not thread-safe. */
 public final class RowCursor {
     private static final int CHUNK_ROWS = 4096;
 
@@ -14,14 +14,14 @@ public final class RowCursor {
     private long chunkFrom;
     private long number = -1;
 
-    /** Starts before the first row. */
+    /** Creates a cursor positioned before the first row. */
     public RowCursor(DiskFile file) throws IOException {
         this.file = file;
         this.rows = file.size() / IndexRow.BYTES;
         this.chunk = ByteBuffer.allocate(Math.clamp(rows, 1, CHUNK_ROWS) * IndexRow.BYTES).limit(0);
     }
 
-    /** Moves to the next row; false if there is none. */
+    /** Advances to the next row, or returns false if there is none. */
     public boolean next() throws IOException {
         if (number + 1 >= rows) {
             number = rows;
@@ -36,12 +36,12 @@ public final class RowCursor {
         return true;
     }
 
-    /** False before the first row and after the last. */
+    /** Returns false before the first row and after the last. */
     public boolean isOnRow() {
         return number >= 0 && number < rows;
     }
 
-    /** Position of the row in the file, from 0; the number of rows after the last. */
+    /** Returns the row's zero-based position in the file, or the row count once past the last row. */
     public long number() {
         return number;
     }
@@ -50,7 +50,7 @@ public final class RowCursor {
         return IndexRow.keyBits(chunk, at());
     }
 
-    /** See {@link IndexEntry}. */
+    /** Returns the current row's entry; see {@link IndexEntry}. */
     public long entry() {
         return IndexRow.entry(chunk, at());
     }

@@ -6,10 +6,10 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Reads the rows of an index file in ascending order of their offsets, which is the order of the data file. Servers
- * write them in this order, so usually the file is just read. Some tools sort them by key; then each pass over the file
- * collects the smallest offsets after those that were visited already, so that no sorted copy of all rows is needed.
- * Rows without an offset are skipped. Used by one thread.
+ * Reads an index file's rows in ascending offset order, which is data file order. Servers write rows in this order, so
+ * usually the file is simply read through. Some tools sort rows by key; in that case each pass over the file collects
+ * the next smallest offsets, which avoids a sorted copy of all rows. Rows without an offset are skipped. Not
+ * thread-safe.
  */
 public final class RowsByOffset {
     private static final int MAX_BATCH_ROWS = 1 << 20;
@@ -17,8 +17,8 @@ public final class RowsByOffset {
     private final DiskFile idx;
     private final long rows;
     /**
-     * Offset in units in the upper half, number of the row in the lower, with the sign bit flipped, so that signed
-     * comparisons order them.
+     * Each value packs the offset (in units) in the upper half and the row number in the lower half, with the sign bit
+     * flipped so that signed comparison sorts them correctly.
      */
     private final long[] found;
     private final ByteBuffer row = ByteBuffer.allocate(IndexRow.BYTES);
@@ -35,13 +35,17 @@ public final class RowsByOffset {
     /**
      * Visits the first rows of the file.
      *
-     * @param rows how many; all of them must exist
+     * @param rows the number of rows, all of which must exist
      */
     public static void walk(DiskFile idx, long rows, IndexFile.Rows visitor) throws IOException {
         walk(idx, rows, MAX_BATCH_ROWS, visitor);
     }
 
-    /** @param batchRows how many to sort at a time; twice as many longs are allocated if the file is not in order */
+    /**
+     * Visits the first rows of the file with a given batch size.
+     *
+     * @param batchRows number of rows to sort at a time; twice as many longs are allocated if the file is unsorted
+     */
     static void walk(DiskFile idx, long rows, int batchRows, IndexFile.Rows visitor) throws IOException {
         if (isAscending(idx, rows)) {
             IndexFile.walk(idx, 0, rows, (number, keyBits, entry) -> {

@@ -8,9 +8,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Slots of 16 bytes (scrambled key, entry) outside the heap, allocated in chunks of 64. Memory is taken in blocks whose
- * size grows with the total, so a small index stays small and a large one wastes at most a few percent. Guarded by the
- * index's lock.
+ * Off-heap 16-byte slots (scrambled key, entry), allocated in chunks of 64. Memory is obtained in blocks that grow with
+ * the total size, so a small index stays small and a large one wastes at most a few percent. Guarded by the index's
+ * lock.
  */
 final class SlotStore implements AutoCloseable {
     static final int CHUNK_SLOTS = 64;
@@ -21,19 +21,17 @@ final class SlotStore implements AutoCloseable {
     private static final int BLOCK_CHUNKS = 1 << BLOCK_BITS;
     private static final int GROWTH_SHARE = 16;
     /**
-     * Closing a shared arena stops all threads for a moment, so the memory of a small index is left to the garbage
-     * collector.
+     * Closing a shared arena briefly pauses all threads, so a small index leaves its memory to the garbage collector.
      */
     private static final int SMALL_CHUNKS = 64;
 
-    /** Allocates all blocks, if the caller provided it. */
+    /** Optional caller-supplied allocator for all blocks. */
     private final @Nullable SegmentAllocator allocator;
-    /** Allocates the blocks after the first few; null until then. */
+    /** Allocates all but the first few blocks; null until needed. */
     private @Nullable Arena arena;
 
     /**
-     * A chunk's number is its block's number times BLOCK_CHUNKS plus its position in the block; early blocks are
-     * shorter.
+     * A chunk number is its block number times BLOCK_CHUNKS plus its position in the block. Early blocks are shorter.
      */
     private MemorySegment[] blocks = new MemorySegment[1];
     private int blockCount;
@@ -47,14 +45,18 @@ final class SlotStore implements AutoCloseable {
         allocator = null;
     }
 
-    /** @param memory allocates the blocks; must outlive this object */
+    /**
+     * Creates a store with a custom allocator.
+     *
+     * @param memory allocates the blocks; must outlive this object
+     */
     SlotStore(SegmentAllocator memory) {
         allocator = memory;
     }
 
     /**
-     * Fills an array from an index on with chunks whose slots are empty. If there is not enough memory for all, it
-     * allocates none.
+     * Fills an array with empty chunks, starting at the given index. Allocates nothing if there is not enough memory
+     * for all of them.
      */
     void allocate(int[] into, int from) {
         ensureFreeListCapacity(into.length - from - 1);
@@ -72,7 +74,7 @@ final class SlotStore implements AutoCloseable {
         if (nextInBlock == chunksInBlock) {
             int more = Math.clamp(chunks / GROWTH_SHARE, 1, BLOCK_CHUNKS);
             if (blockCount == blocks.length) blocks = Arrays.copyOf(blocks, blockCount + 1 + blockCount / 8);
-            // If there is not enough memory, nothing changes.
+            // If this allocation fails, no state has changed.
             blocks[blockCount] = memory(chunks + more).allocate((long) more * CHUNK_BYTES, Long.BYTES);
             blockCount++;
             chunksInBlock = more;
@@ -90,12 +92,12 @@ final class SlotStore implements AutoCloseable {
         return arena;
     }
 
-    /** Makes sure that {@link #free} can take so many chunks without allocating memory. */
+    /** Ensures that {@link #free} can accept this many chunks without allocating. */
     void ensureFreeListCapacity(int more) {
         if (more > freed.length - freedCount) freed = Arrays.copyOf(freed, Math.max(8 + 2 * freedCount, freedCount + more));
     }
 
-    /** Takes a chunk back. Its slots must be empty, and {@link #ensureFreeListCapacity} must have been called for it. */
+    /** Frees a chunk. Its slots must be empty, and {@link #ensureFreeListCapacity} must have been called for it. */
     void free(int chunk) {
         freed[freedCount++] = chunk;
     }
@@ -118,7 +120,7 @@ final class SlotStore implements AutoCloseable {
         blocks[chunk >>> BLOCK_BITS].set(ValueLayout.JAVA_LONG, at(chunk, slot) + Long.BYTES, entry);
     }
 
-    /** Moves the content of one slot to another and leaves the first one empty. */
+    /** Moves a slot's contents to another slot, leaving the source empty. */
     void move(int fromChunk, int fromSlot, int toChunk, int toSlot) {
         MemorySegment from = blocks[fromChunk >>> BLOCK_BITS];
         long source = at(fromChunk, fromSlot);
@@ -128,13 +130,13 @@ final class SlotStore implements AutoCloseable {
         set(toChunk, toSlot, order, entry);
     }
 
-    /** Moves slots of one chunk up by one; the slot after them must be free. */
+    /** Shifts slots within a chunk up by one. The slot after them must be free. */
     void shiftUp(int chunk, int from, int count) {
         MemorySegment block = blocks[chunk >>> BLOCK_BITS];
         MemorySegment.copy(block, at(chunk, from), block, at(chunk, from + 1), (long) count * SLOT_BYTES);
     }
 
-    /** Copies all slots of a chunk to an array: scrambled key, entry, scrambled key, entry ... */
+    /** Copies a chunk's slots to an array as alternating scrambled keys and entries. */
     void read(int chunk, long[] to, int at) {
         MemorySegment.copy(blocks[chunk >>> BLOCK_BITS], ValueLayout.JAVA_LONG, at(chunk, 0), to, at, 2 * CHUNK_SLOTS);
     }
@@ -143,7 +145,7 @@ final class SlotStore implements AutoCloseable {
         return (long) (chunk & BLOCK_CHUNKS - 1) * CHUNK_BYTES + (long) slot * SLOT_BYTES;
     }
 
-    /** Allocated bytes, including those in the heap that find them; the segments refer to each chunk by an int. */
+    /** Returns the allocated bytes, including heap bookkeeping such as the int that segments hold for each chunk. */
     long bytes() {
         return chunks * (CHUNK_BYTES + Integer.BYTES) + 64L * blockCount + 8L * blocks.length + 4L * freed.length;
     }

@@ -4,8 +4,8 @@ import dev.kelpfs.core.VolumeDigest;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The counters of a volume over its index rows (docs/protocol/disk-format.md, Counters). There is one writer, which
- * holds the write lock or is opening the volume; any thread may read single numbers.
+ * A volume's counters, accumulated over its index rows (docs/protocol/disk-format.md, Counters). There is a single
+ * writer, which holds the write lock or is opening the volume; any thread may read individual values.
  */
 public final class VolumeCounters {
     private final AtomicLong puts = new AtomicLong();
@@ -13,11 +13,11 @@ public final class VolumeCounters {
     private final AtomicLong deletions = new AtomicLong();
     private final AtomicLong deletedBytes = new AtomicLong();
     private final AtomicLong maxKey = new AtomicLong();
-    /** Number of live files, and the exclusive or of a hash of each; together they are the digest. */
+    /** The number of live files and the XOR of their hashes, which together form the digest. */
     private final AtomicLong live = new AtomicLong();
     private final AtomicLong hash = new AtomicLong();
 
-    /** Counts a row that stores a needle, given the entry that the key had before. */
+    /** Counts a row that stores a needle, given the key's previous entry. */
     public void put(long keyBits, int bodyBytes, long before) {
         seen(keyBits);
         add(puts, 1);
@@ -28,7 +28,7 @@ public final class VolumeCounters {
         updateDigest(keyBits, IndexEntry.bodyBytes(before), -1);
     }
 
-    /** Counts a row that deletes, given the entry that the key had before. */
+    /** Counts a deletion row, given the key's previous entry. */
     public void delete(long keyBits, long before) {
         seen(keyBits);
         countDeletion(IndexEntry.isLive(before) ? IndexEntry.bodyBytes(before) : 0);
@@ -51,7 +51,7 @@ public final class VolumeCounters {
         if (Long.compareUnsigned(keyBits, maxKey.getPlain()) > 0) maxKey.setRelease(keyBits);
     }
 
-    // There is only one writer, so this need not be atomic; opening a volume counts millions of rows.
+    // With a single writer this need not be atomic, which matters because opening a volume counts millions of rows.
     private static void add(AtomicLong counter, long more) {
         counter.setRelease(counter.getPlain() + more);
     }
@@ -72,12 +72,12 @@ public final class VolumeCounters {
         return deletedBytes.get();
     }
 
-    /** Number of live files. */
+    /** Returns the number of live files. */
     public long live() {
         return live.get();
     }
 
-    /** Exclusive or of {@link VolumeDigest#ofFile} over the live files. */
+    /** Returns the XOR of {@link VolumeDigest#ofFile} over all live files. */
     public long hash() {
         return hash.get();
     }

@@ -1,5 +1,5 @@
 /**
- * Where each needle is: rows of the {@code .idx} file, and the index in memory that is built from them. Start at
+ * Maps needles to their locations: the rows of the {@code .idx} file and the in-memory index built from them. Start at
  * {@link dev.kelpfs.storage.index.NeedleIndex}.
  *
  * <p>Source: docs/protocol/disk-format.md, Index file.

@@ -3,7 +3,10 @@ package dev.kelpfs.storage.needle;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The bytes at this place are not the expected record. The message says which file, where, and what is wrong. */
+/**
+ * Thrown when the bytes at an offset are not the expected record. The message gives the file, the offset and the
+ * problem.
+ */
 public final class DamagedRecordException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -20,7 +23,7 @@ public final class DamagedRecordException extends IOException {
         return file;
     }
 
-    /** Where the record starts in the file. */
+    /** Returns the record's offset in the file. */
     public long offset() {
         return offset;
     }

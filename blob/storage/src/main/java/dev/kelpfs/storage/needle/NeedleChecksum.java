@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Checksum of a needle: CRC-32C over the data as stored (the compressed bytes of compressed data). Files written before
- * version 3.09 of SeaweedFS hold a transformed value; readers accept both.
+ * A needle's checksum: CRC-32C over the data as stored, after any compression. Files written before SeaweedFS 3.09 hold
+ * a transformed value; readers accept both forms.
  *
  * <p>Source: docs/protocol/disk-format.md, Checksum.
  */
@@ -16,31 +16,31 @@ public final class NeedleChecksum {
 
     private NeedleChecksum() {}
 
-    /** Checksum of the remaining bytes; does not move the position. */
+    /** Returns the checksum of the remaining bytes without changing the position. */
     public static int of(ByteBuffer data) {
         CRC32C crc = new CRC32C();
         crc.update(data.duplicate());
         return (int) crc.getValue();
     }
 
-    /** Checksum of {@code bytes} bytes from {@code at} on. */
+    /** Returns the checksum of {@code bytes} bytes starting at {@code at}. */
     public static int of(ByteBuffer buffer, int at, int bytes) {
         CRC32C crc = new CRC32C();
         crc.update(buffer.slice(at, bytes));
         return (int) crc.getValue();
     }
 
-    /** The transformed value that old files hold for the checksum {@code plain}. */
+    /** Returns the transformed value that old files store for the checksum {@code plain}. */
     public static int legacy(int plain) {
         return Integer.rotateRight(plain, LEGACY_ROTATION) + LEGACY_ADDEND;
     }
 
-    /** True if {@code stored} is the checksum {@code plain}, in either form. */
+    /** Returns whether {@code stored} matches the checksum {@code plain} in either form. */
     public static boolean matches(int stored, int plain) {
         return stored == plain || stored == legacy(plain);
     }
 
-    /** Eight lower-case hex digits: the entity tag of the data, without quotes. */
+    /** Returns the data's unquoted ETag: eight lower-case hex digits. */
     public static String etag(int plain) {
         char[] digits = new char[8];
         for (int i = 0; i < 8; i++) digits[i] = HEX[(plain >>> (28 - 4 * i)) & 15];

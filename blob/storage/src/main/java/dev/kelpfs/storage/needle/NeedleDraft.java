@@ -10,14 +10,14 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A needle to be stored. The data buffers are not copied and must not change until the append has ended; their
- * positions are not moved. Immutable and safe to share.
+ * A needle to be stored. The data buffers are not copied and must not be modified until the append completes; their
+ * positions are left unchanged. Immutable.
  */
 public final class NeedleDraft {
-    /** Longest name and MIME type that fit into a record; longer ones are not stored. */
+    /** Maximum length of the name and of the MIME type; longer values are dropped. */
     public static final int MAX_TEXT_BYTES = 255;
 
-    /** Longest pairs that fit into a record; longer ones are not stored. */
+    /** Maximum length of the pairs; longer values are dropped. */
     public static final int MAX_PAIRS_BYTES = 65_535;
 
     private static final byte[] NOTHING = {};
@@ -58,12 +58,12 @@ public final class NeedleDraft {
         flags = from.flags | (ttl.isNone() ? 0 : NeedleFlags.TTL);
     }
 
-    /** Starts a draft with no data and no metadata. */
+    /** Returns a builder with no data and no metadata. */
     public static Builder of(NeedleKey key, Cookie cookie) {
         return new Builder(key, cookie);
     }
 
-    /** Most data that fit into one record, whatever its metadata. */
+    /** Returns the maximum data size that fits in a record with any metadata. */
     public static long maxDataBytes() {
         return Integer.MAX_VALUE - 128 * 1024L;
     }
@@ -76,21 +76,23 @@ public final class NeedleDraft {
         return cookie;
     }
 
-    /** True if an overwrite uses the cookie of the stored record instead of requiring the same one. */
+    /** Returns whether an overwrite adopts the stored record's cookie instead of requiring a match. */
     public boolean isCookieAdopted() {
         return cookieAdopted;
     }
 
     /**
-     * Whether an existing record with the same data has the metadata of this draft too, so that nothing has to be written.
+     * Returns whether an existing record with the same data also has this draft's metadata, making the write
+     * unnecessary.
      *
-     * @param stored the bytes between data and checksum of that record
+     * @param stored the bytes between that record's data and checksum
      */
     public boolean hasMetadata(ByteBuffer stored) {
         ByteBuffer own = metadata();
         if (stored.remaining() != own.remaining()) return false;
         if (anyTime && has(NeedleFlags.LAST_MODIFIED)) {
-            // Flags and lengths before the time are compared below, so it is at the same place in both or they differ anyway.
+            // The flags and lengths before the timestamp are compared below, so either its position matches or the
+            // records differ anyway.
             int at = lastModifiedAt();
             own.put(at, stored, stored.position() + at, RecordParser.LAST_MODIFIED_BYTES);
         }
@@ -105,12 +107,12 @@ public final class NeedleDraft {
         return dataBytes;
     }
 
-    /** CRC-32C of the data. */
+    /** Returns the CRC-32C of the data. */
     public int checksum() {
         return checksum;
     }
 
-    /** True if the data is gzip. */
+    /** Returns whether the data is gzip-compressed. */
     public boolean isCompressed() {
         return has(NeedleFlags.COMPRESSED);
     }
@@ -123,17 +125,17 @@ public final class NeedleDraft {
         return lastModifiedEpochSeconds;
     }
 
-    /** The name as it is stored: none for an empty file, and none that is too long. */
+    /** Returns the name as it will be stored, which is empty if the file is empty or the name is too long. */
     public String name() {
         return dataBytes == 0 ? "" : new String(name, StandardCharsets.UTF_8);
     }
 
-    /** The MIME type as it is stored, as for {@link #name()}. */
+    /** Returns the MIME type as it will be stored; see {@link #name()}. */
     public String mime() {
         return dataBytes == 0 ? "" : new String(mime, StandardCharsets.UTF_8);
     }
 
-    /** This draft for a volume with a time to live: if the draft has none, it gets the volume's. */
+    /** Returns this draft with the volume's TTL applied, unless it already has a TTL. */
     public NeedleDraft inheriting(Ttl volumeTtl) {
         if (!ttl.isNone() || volumeTtl.isNone()) return this;
         Builder copy = new Builder(key, cookie);
@@ -151,7 +153,8 @@ public final class NeedleDraft {
     }
 
     /**
-     * Length of the body of this draft in a record of this version; 0 for empty data, whose metadata are not stored.
+     * Returns this draft's body length in the given record version. Empty data has length 0, because its metadata is
+     * not stored.
      */
     public int bodyBytes(RecordVersion version) {
         if (dataBytes == 0) return 0;
@@ -159,7 +162,7 @@ public final class NeedleDraft {
         return Integer.BYTES + dataBytes + metadataBytes();
     }
 
-    /** The bytes between data and checksum in a record of version 2 or 3 with data. */
+    /** Returns the bytes between the data and the checksum in a non-empty version 2 or 3 record. */
     public ByteBuffer metadata() {
         ByteBuffer bytes = ByteBuffer.allocate(metadataBytes());
         putMetadata(bytes);
@@ -170,7 +173,7 @@ public final class NeedleDraft {
         return flags;
     }
 
-    /** Bytes from the flags to the end of the body. */
+    /** Returns the number of bytes from the flags to the end of the body. */
     int metadataBytes() {
         int bytes = lastModifiedAt();
         if (has(NeedleFlags.LAST_MODIFIED)) bytes += RecordParser.LAST_MODIFIED_BYTES;
@@ -207,7 +210,7 @@ public final class NeedleDraft {
         return (int) crc.getValue();
     }
 
-    /** Builds a draft; used by one thread. */
+    /** Builds a draft. Not thread-safe. */
     public static final class Builder {
         private final NeedleKey key;
         private final Cookie cookie;
@@ -227,7 +230,7 @@ public final class NeedleDraft {
             this.cookie = cookie;
         }
 
-        /** The data: the remaining bytes of the buffers, one after another. */
+        /** Sets the data to the concatenation of the buffers' remaining bytes. */
         public Builder data(List<ByteBuffer> buffers) {
             data = List.copyOf(buffers);
             return this;
@@ -238,25 +241,25 @@ public final class NeedleDraft {
             return this;
         }
 
-        /** CRC-32C of the data, if the caller has computed it; otherwise {@link #build} does. */
+        /** Sets a precomputed CRC-32C of the data; otherwise {@link #build} computes it. */
         public Builder checksum(int crc32c) {
             checksum = crc32c;
             return this;
         }
 
-        /** Stores the name, also an empty one; a name of more than 255 bytes in UTF-8 is not stored. */
+        /** Sets the name, which may be empty. A name longer than 255 UTF-8 bytes is dropped. */
         public Builder name(String text) {
             name = text(text, NeedleFlags.NAME);
             return this;
         }
 
-        /** Stores the MIME type, also an empty one; one of more than 255 bytes in UTF-8 is not stored. */
+        /** Sets the MIME type, which may be empty. A value longer than 255 UTF-8 bytes is dropped. */
         public Builder mime(String text) {
             mime = text(text, NeedleFlags.MIME);
             return this;
         }
 
-        /** Stores one JSON object; one of more than 65,535 bytes is not stored. */
+        /** Sets the pairs as a JSON object. A value longer than 65,535 bytes is dropped. */
         public Builder pairs(byte[] json) {
             boolean fits = json.length <= MAX_PAIRS_BYTES;
             pairs = fits ? json.clone() : NOTHING;
@@ -264,7 +267,7 @@ public final class NeedleDraft {
             return this;
         }
 
-        /** Seconds since the epoch, of which 40 bits are stored. */
+        /** Sets the modification time in seconds since the epoch. Only the low 40 bits are stored. */
         public Builder lastModified(long epochSeconds) {
             lastModifiedEpochSeconds = epochSeconds & 0xff_ffff_ffffL;
             flag(NeedleFlags.LAST_MODIFIED, true);
@@ -276,34 +279,38 @@ public final class NeedleDraft {
             return this;
         }
 
-        /** The data is compressed with gzip. */
+        /** Sets whether the data is gzip-compressed. */
         public Builder compressed(boolean yes) {
             flag(NeedleFlags.COMPRESSED, yes);
             return this;
         }
 
-        /** The data is a list of chunks. */
+        /** Sets whether the data is a chunk manifest. */
         public Builder manifest(boolean yes) {
             flag(NeedleFlags.MANIFEST, yes);
             return this;
         }
 
-        /** An overwrite uses the stored cookie (for copies that another server sends without one). */
+        /** Makes an overwrite adopt the stored cookie, for replicated writes that arrive without one. */
         public Builder adoptingStoredCookie() {
             cookieAdopted = true;
             return this;
         }
 
         /**
-         * An existing record that differs from this one only in its modification time counts as unchanged and keeps its time.
-         * For uploads that name no time: sent again, they change nothing.
+         * Treats an existing record that differs only in modification time as unchanged, keeping its time. This makes
+         * retries of uploads without a timestamp idempotent.
          */
         public Builder keepingStoredTime() {
             anyTime = true;
             return this;
         }
 
-        /** @throws IllegalArgumentException if the data are too long for a record */
+        /**
+         * Builds the draft.
+         *
+         * @throws IllegalArgumentException if the data is too large for a record
+         */
         public NeedleDraft build() {
             return new NeedleDraft(this);
         }

@@ -5,9 +5,9 @@ import dev.kelpfs.core.NeedleKey;
 import java.nio.ByteBuffer;
 
 /**
- * Leading 16 bytes of every record: cookie u32, key u64, body length i32.
+ * The first 16 bytes of every record: cookie u32, key u64, body length i32.
  *
- * @param bodyBytes as read; negative only in damaged files
+ * @param bodyBytes the raw value, which is negative only in corrupt files
  */
 public record NeedleHeader(Cookie cookie, NeedleKey key, int bodyBytes) {
     public static final int BYTES = Integer.BYTES + Long.BYTES + Integer.BYTES;
@@ -15,7 +15,7 @@ public record NeedleHeader(Cookie cookie, NeedleKey key, int bodyBytes) {
     private static final int KEY_AT = Integer.BYTES;
     private static final int BODY_BYTES_AT = KEY_AT + Long.BYTES;
 
-    /** Reads the header that starts at {@code at} in a big-endian buffer; any 16 bytes form one. */
+    /** Decodes the header at {@code at} in a big-endian buffer. Any 16 bytes decode successfully. */
     public static NeedleHeader decode(ByteBuffer in, int at) {
         return new NeedleHeader(new Cookie(cookieBits(in, at)), new NeedleKey(keyBits(in, at)), bodyBytes(in, at));
     }
@@ -28,7 +28,7 @@ public record NeedleHeader(Cookie cookie, NeedleKey key, int bodyBytes) {
         return in.getLong(at + KEY_AT);
     }
 
-    /** The body length alone, of the header that starts at {@code at} in a big-endian buffer. */
+    /** Returns just the body length from the header at {@code at} in a big-endian buffer. */
     public static int bodyBytes(ByteBuffer in, int at) {
         return in.getInt(at + BODY_BYTES_AT);
     }

@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Everything in a record but its data. A view on the buffer that it was parsed from, which must not change while this
- * is in use. Immutable otherwise.
+ * All fields of a record except its data. This is a view of the buffer it was parsed from, which must not be modified
+ * while the view is in use. Otherwise immutable.
  */
 public final class NeedleMetadata {
     private static final long NANOS_PER_MINUTE = 60_000_000_000L;
@@ -21,7 +21,9 @@ public final class NeedleMetadata {
         this.fields = fields;
     }
 
-    /** Positions of the fields, absolute in the buffer. Filled while parsing, constant afterwards. */
+    /**
+     * Parsed fields and their absolute positions in the buffer. Populated during parsing and not modified afterwards.
+     */
     static final class Fields implements Cloneable {
         int cookie;
         long key;
@@ -57,47 +59,47 @@ public final class NeedleMetadata {
         return new Cookie(fields.cookie);
     }
 
-    /** True if the record carries this cookie. */
+    /** Returns whether the record has this cookie. */
     public boolean hasCookie(Cookie cookie) {
         return fields.cookie == cookie.bits();
     }
 
-    /** Length of the data as stored. */
+    /** Returns the length of the data as stored. */
     public int dataBytes() {
         return fields.dataBytes;
     }
 
-    /** The flags byte; see {@link NeedleFlags}. */
+    /** Returns the flags byte; see {@link NeedleFlags}. */
     public int flags() {
         return fields.flags;
     }
 
-    /** True if the data is compressed with gzip. */
+    /** Returns whether the data is gzip-compressed. */
     public boolean isCompressed() {
         return (fields.flags & NeedleFlags.COMPRESSED) != 0;
     }
 
-    /** True if the data is a list of chunks. */
+    /** Returns whether the data is a chunk manifest. */
     public boolean isManifest() {
         return (fields.flags & NeedleFlags.MANIFEST) != 0;
     }
 
-    /** File name; empty if there is none. */
+    /** Returns the file name, or an empty string if there is none. */
     public String name() {
         return text(fields.nameAt, fields.nameBytes);
     }
 
-    /** MIME type; empty if there is none. */
+    /** Returns the MIME type, or an empty string if there is none. */
     public String mime() {
         return text(fields.mimeAt, fields.mimeBytes);
     }
 
-    /** One JSON object of text members, in UTF-8; empty if there is none. */
+    /** Returns the pairs as a UTF-8 JSON object with string values, or an empty buffer if there are none. */
     public ByteBuffer pairs() {
         return buffer.slice(fields.pairsAt, fields.pairsBytes);
     }
 
-    /** Seconds since the epoch; 0 if it was not stored. */
+    /** Returns the modification time in seconds since the epoch, or 0 if it was not stored. */
     public long lastModifiedEpochSeconds() {
         return fields.lastModifiedEpochSeconds;
     }
@@ -106,27 +108,30 @@ public final class NeedleMetadata {
         return fields.ttl;
     }
 
-    /** CRC-32C of the data as stored. */
+    /** Returns the CRC-32C of the data as stored. */
     public int checksum() {
         return fields.checksum;
     }
 
-    /** The same with a checksum that the caller computed over the data, because old files hold another form of it. */
+    /**
+     * Returns a copy with the checksum that the caller computed over the data, since old files store it in a legacy
+     * form.
+     */
     public NeedleMetadata withChecksum(int plain) {
         return new NeedleMetadata(buffer, fields.withChecksum(plain));
     }
 
-    /** Entity tag without quotes. */
+    /** Returns the unquoted ETag. */
     public String etag() {
         return NeedleChecksum.etag(fields.checksum);
     }
 
-    /** When the record was appended, in nanoseconds since the epoch; 0 in versions 1 and 2. */
+    /** Returns the append time in nanoseconds since the epoch, or 0 in versions 1 and 2. */
     public long appendEpochNanos() {
         return fields.appendEpochNanos;
     }
 
-    /** True if the record has outlived its own time to live (docs/protocol/disk-format.md, Time to live). */
+    /** Returns whether the record's own TTL has expired (docs/protocol/disk-format.md, TTL). */
     public boolean isExpired(long nowEpochNanos) {
         return (fields.flags & NeedleFlags.LAST_MODIFIED) != 0
                 && !fields.ttl.isNone()

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * One record as it is stored on disk, verified. A view on the buffer it was parsed from, which must stay untouched
- * while this is in use.
+ * A verified on-disk record. This is a view of the buffer it was parsed from, which must not be modified while the view
+ * is in use.
  *
  * <pre>
  *   header 16: cookie u32, key u64, body length i32
@@ -17,7 +17,7 @@ import java.nio.file.Path;
  * </pre>
  */
 public final class NeedleRecord {
-    /** Bytes in front of the data in versions 2 and 3: header and data length. */
+    /** Offset of the data in versions 2 and 3, after the header and data length. */
     public static final int DATA_AT = NeedleHeader.BYTES + Integer.BYTES;
 
     private final ByteBuffer buffer;
@@ -31,13 +31,13 @@ public final class NeedleRecord {
     }
 
     /**
-     * Parses the record at the start of the buffer (position 0) and verifies header, lengths and checksum. The buffer
-     * must be big-endian and hold at least header, body and tail.
+     * Parses the record at position 0 of the buffer and verifies its header, lengths and checksum. The buffer must be
+     * big-endian and hold at least the header, body and tail.
      *
-     * @param keyBits key in the index
-     * @param bodyBytes body length in the index
-     * @param file file and {@code offset} in it are for the message only
-     * @throws DamagedRecordException if the bytes are not this record, or its checksum fails
+     * @param keyBits the key according to the index
+     * @param bodyBytes the body length according to the index
+     * @param file used only in error messages, as is {@code offset}
+     * @throws CorruptRecordException if the bytes are not this record or fail the checksum
      */
     public static NeedleRecord parse(
             ByteBuffer buffer, RecordVersion version, long keyBits, int bodyBytes, Path file, long offset)
@@ -64,11 +64,11 @@ public final class NeedleRecord {
     }
 
     /**
-     * Parses everything but the data of a large record; the data are not verified here.
+     * Parses everything except the data of a large record. The data is not verified.
      *
      * @param head the first {@link #DATA_AT} bytes of the record
      * @param rest the bytes after the data, from the flags to the end of the tail
-     * @throws DamagedRecordException if the bytes are not this record
+     * @throws CorruptRecordException if the bytes are not this record
      */
     public static NeedleMetadata parseMetadata(
             ByteBuffer head, ByteBuffer rest, RecordVersion version, long keyBits, int bodyBytes, Path file, long offset)
@@ -85,12 +85,12 @@ public final class NeedleRecord {
         return new NeedleMetadata(rest, fields);
     }
 
-    /** The data as stored; each call returns a new slice with its own position. */
+    /** Returns the data as stored, in a new slice with its own position. */
     public ByteBuffer data() {
         return buffer.slice(dataAt, metadata.dataBytes());
     }
 
-    /** Where the data starts in the buffer. */
+    /** Returns the position of the data in the buffer. */
     public int dataAt() {
         return dataAt;
     }

@@ -5,8 +5,8 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 
 /**
- * A whole record as stored in one copy of a volume, verified, to be sent to another copy. A view on the buffer it was
- * made from, which must not change while this is in use.
+ * A complete, verified record from one replica, to be sent to another. This is a view of the buffer it was created
+ * from, which must not be modified while the view is in use.
  *
  * <p>Source: docs/protocol/disk-format.md, Appending a raw record.
  */
@@ -24,13 +24,12 @@ public final class RawRecord {
     }
 
     /**
-     * Verifies the lengths and the checksum of the record in the remaining bytes of a buffer. Its padding may be
-     * missing.
+     * Verifies the lengths and checksum of the record in a buffer's remaining bytes. The padding may be missing.
      *
-     * @param version of the volume that it comes from
+     * @param version the record version of the source volume
      * @param bodyBytes the expected body length
-     * @param source where the bytes come from, and {@code offset} in it, for the message only
-     * @throws DamagedRecordException if the bytes are not such a record
+     * @param source the origin of the bytes; used only in error messages, as is {@code offset}
+     * @throws CorruptRecordException if the bytes are not such a record
      */
     public static RawRecord of(ByteBuffer buffer, RecordVersion version, int bodyBytes, Path source, long offset)
             throws DamagedRecordException {
@@ -47,27 +46,27 @@ public final class RawRecord {
         return version;
     }
 
-    /** Length of the body; 0 for an empty file and for a deletion. */
+    /** Returns the body length, which is 0 for an empty file or a deletion. */
     public int bodyBytes() {
         return bodyBytes;
     }
 
-    /** Everything but the data; its key is the one in the record. */
+    /** Returns all fields except the data, with the key as stored in the record. */
     public NeedleMetadata metadata() {
         return record.metadata();
     }
 
-    /** The data as stored; each call returns a new slice. */
+    /** Returns the data as stored, in a new slice. */
     public ByteBuffer data() {
         return record.data();
     }
 
-    /** All bytes as stored in the file; each call returns a new slice. */
+    /** Returns all bytes as stored in the file, in a new slice. */
     public ByteBuffer bytes() {
         return bytes.slice();
     }
 
-    /** The body as stored; each call returns a new slice. */
+    /** Returns the body as stored, in a new slice. */
     public ByteBuffer body() {
         return bytes.slice(NeedleHeader.BYTES, bodyBytes);
     }

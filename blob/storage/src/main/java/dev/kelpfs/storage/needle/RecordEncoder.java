@@ -5,27 +5,26 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Encodes a draft as the buffers of one gathering write: the bytes before the data, the data, the bytes after them. Its
- * own bytes are in one direct buffer that the next call reuses, so only the holder of the volume's write lock may use
- * an encoder.
+ * Encodes a draft as the buffers of a single gathering write: prefix, data and suffix. The prefix and suffix share one
+ * direct buffer that the next call reuses, so only the holder of the volume's write lock may use an encoder.
  */
 public final class RecordEncoder {
     private static final int FIRST_ROOM = 1024;
 
     /**
-     * Padding of a live empty file. Nothing else in the format distinguishes it from a deletion, whose padding is zero
-     * (in versions 1 and 2 of SeaweedFS: arbitrary bytes). Readers ignore padding.
+     * The padding of a live empty file. Nothing else in the format distinguishes it from a deletion, whose padding is
+     * zero (or arbitrary bytes, as written by SeaweedFS in versions 1 and 2). Readers ignore padding.
      */
     public static final int LIVE_EMPTY_MARK = 0x4b454c50;
 
     /**
-     * Cookie of delete markers that SeaweedFS adds while it commits a vacuum. In versions 1 and 2, which have no
-     * time by which a torn write could be detected, all markers of Kelp carry it, so that a torn marker is never taken
-     * for a live empty file.
+     * The cookie of the delete markers that SeaweedFS adds while committing a vacuum. Versions 1 and 2 have no
+     * timestamp to reveal a torn write, so Kelp puts this cookie on all markers in those versions, ensuring that a torn
+     * marker is never mistaken for a live empty file.
      */
     public static final Cookie MARKER_COOKIE = new Cookie(0x12345678);
 
-    /** Checksum of a marker that deletes an empty file; it is never verified. */
+    /** The checksum of a marker that deletes an empty file; never verified. */
     private static final int DELETION_MARK = 0x676f6e65;
 
     private final RecordVersion version;
@@ -36,7 +35,8 @@ public final class RecordEncoder {
     }
 
     /**
-     * Encodes the whole record of the draft. The cookie differs from the draft's if an overwrite uses the stored one.
+     * Encodes the draft as a complete record. The cookie differs from the draft's if an overwrite adopts the stored
+     * one.
      */
     public ByteBuffer[] encode(NeedleDraft draft, Cookie cookie, long appendEpochNanos) {
         int bodyBytes = draft.bodyBytes(version);
@@ -53,8 +53,8 @@ public final class RecordEncoder {
     }
 
     /**
-     * Encodes a record of another copy of the volume with a new key and time; its body is not changed. A record without
-     * body becomes an empty file.
+     * Encodes a record from another replica with a new key and timestamp, leaving its body unchanged. A record without
+     * a body becomes an empty file.
      */
     public ByteBuffer[] encode(RawRecord record, long keyBits, long appendEpochNanos) {
         if (record.version() != version) {
@@ -72,25 +72,25 @@ public final class RecordEncoder {
     }
 
     /**
-     * Encodes a delete marker: a record without body, with the checksum and cookie of the deleted needle. A checksum of
-     * 0 is replaced, because a value other than 0 distinguishes a deletion from an empty file of SeaweedFS. In
-     * versions 1 and 2 the cookie is {@link #MARKER_COOKIE} instead.
+     * Encodes a delete marker: a record without a body that carries the deleted needle's checksum and cookie. A zero
+     * checksum is replaced, because a non-zero value is what distinguishes a deletion from an empty file written by
+     * SeaweedFS. Versions 1 and 2 use {@link #MARKER_COOKIE} as the cookie instead.
      */
     public ByteBuffer encodeMarker(long keyBits, Cookie cookie, int checksum, long appendEpochNanos) {
         Cookie markerCookie = version.hasTimestamp() ? cookie : MARKER_COOKIE;
         return bodiless(keyBits, markerCookie, checksum == 0 ? DELETION_MARK : checksum, appendEpochNanos, 0);
     }
 
-    /** True if a marker with this checksum can belong to an empty file. */
+    /** Returns whether a marker with this checksum could be the deletion of an empty file. */
     public static boolean mayDeleteEmpty(int checksum) {
         return checksum == 0 || checksum == DELETION_MARK;
     }
 
     /**
-     * Encodes the bytes after the body of a live record: checksum, time and padding. For copies whose header and body
-     * do not change.
+     * Encodes the bytes after a live record's body: checksum, timestamp and padding. Used when copying a record whose
+     * header and body are unchanged.
      *
-     * @param checksum in the plain form; 0 without body
+     * @param checksum the plain (non-legacy) checksum; 0 if there is no body
      */
     public ByteBuffer encodeTail(int bodyBytes, int checksum, long appendEpochNanos) {
         ByteBuffer out = buffer(version.tailBytes() + RecordVersion.UNIT_BYTES);
@@ -123,7 +123,7 @@ public final class RecordEncoder {
         if (version.hasTimestamp()) out.putLong(appendEpochNanos);
     }
 
-    // SeaweedFS pads version 3 with the body length and zeros; the same padding here keeps the files identical.
+    // SeaweedFS pads version 3 with the body length and zeros; match it to keep the files identical.
     private void padding(ByteBuffer out, int bodyBytes) {
         long filler = version == RecordVersion.V3 ? (long) bodyBytes << 32 : 0;
         int bytes = version.paddingBytes(bodyBytes);

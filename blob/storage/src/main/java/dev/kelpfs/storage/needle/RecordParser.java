@@ -4,7 +4,7 @@ import dev.kelpfs.core.Ttl;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** Parses the fields of one record; every length is checked against the end of the body. */
+/** Parses the fields of one record, checking every length against the end of the body. */
 final class RecordParser {
     static final int LAST_MODIFIED_BYTES = 5;
     static final int TTL_BYTES = 2;
@@ -45,7 +45,7 @@ final class RecordParser {
         }
     }
 
-    /** Reads the data length; returns the position of the data. */
+    /** Reads the data length and returns the position of the data. */
     int data(int bodyBytes) throws DamagedRecordException {
         if (!version.hasMetadata()) {
             fields.dataBytes = bodyBytes;
@@ -55,7 +55,7 @@ final class RecordParser {
             throw damage("a body of " + bodyBytes + " bytes is too short to hold the data length");
         }
         int dataBytes = buffer.getInt(NeedleHeader.BYTES);
-        // No writer stores a body without data, but zeros left by a power loss look like one, with a valid checksum.
+        // No writer stores a body without data, but zeros left by a power loss look like one with a valid checksum.
         if (dataBytes <= 0 || dataBytes > bodyBytes - Integer.BYTES) {
             throw damage("data length " + Integer.toUnsignedString(dataBytes) + " does not fit in a body of " + bodyBytes + " bytes");
         }
@@ -64,7 +64,7 @@ final class RecordParser {
     }
 
     /**
-     * Reads the flags and the fields that they announce; a field that would start at the end of the body counts as
+     * Reads the flags and the fields they indicate. A field that would start at the end of the body is treated as
      * absent.
      */
     void metadata(int from, int end) throws DamagedRecordException {

@@ -3,8 +3,8 @@ package dev.kelpfs.storage.needle;
 import java.util.Optional;
 
 /**
- * Version of the records of a volume. Header and checksum are common; version 1 has no metadata, version 3 adds an
- * append timestamp to the tail.
+ * The record format version of a volume. All versions share the header and checksum; version 1 has no metadata, and
+ * version 3 adds an append timestamp to the tail.
  *
  * <p>Source: docs/protocol/disk-format.md, Needle record.
  */
@@ -13,10 +13,10 @@ public enum RecordVersion {
     V2(4),
     V3(12);
 
-    /** The version of new volumes. */
+    /** The version used for new volumes. */
     public static final RecordVersion CURRENT = V3;
 
-    /** Records start at multiples of this many bytes; offsets in index rows are in this unit. */
+    /** Record alignment in bytes, which is also the unit of offsets in index rows. */
     public static final int UNIT_BYTES = 8;
 
     private final int tailBytes;
@@ -25,27 +25,33 @@ public enum RecordVersion {
         this.tailBytes = tailBytes;
     }
 
-    /** Empty for an unknown version number. */
+    /** Returns the version with this number, or empty if it is unknown. */
     public static Optional<RecordVersion> of(int number) {
         return number >= 1 && number <= values().length ? Optional.of(values()[number - 1]) : Optional.empty();
     }
 
-    /** The number on disk. */
+    /** Returns the on-disk version number. */
     public int number() {
         return ordinal() + 1;
     }
 
-    /** Bytes between the body and the padding: checksum, and in version 3 the append timestamp. */
+    /**
+     * Returns the number of bytes between the body and the padding: the checksum, plus the append timestamp in version
+     * 3.
+     */
     public int tailBytes() {
         return tailBytes;
     }
 
-    /** Padding after the tail, 1 to 8 bytes: a record that already ends on a boundary gets 8. */
+    /** Returns the padding after the tail, from 1 to 8 bytes. A record that is already aligned gets 8. */
     public int paddingBytes(int bodyBytes) {
         return UNIT_BYTES - (int) (((long) NeedleHeader.BYTES + bodyBytes + tailBytes) % UNIT_BYTES);
     }
 
-    /** Length of a whole record with this body; a negative body length counts as 0, as in the row of a deletion. */
+    /**
+     * Returns the total length of a record with this body length. A negative body length, as in a deletion row, counts
+     * as 0.
+     */
     public long recordBytes(int bodyBytes) {
         int body = Math.max(0, bodyBytes);
         return (long) NeedleHeader.BYTES + body + tailBytes + paddingBytes(body);

@@ -17,22 +17,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the records that a vacuum is about to drop are really dead. Opening a volume compares only the last rows
- * of the index with their records. So a damaged older row may hide an intact record under another key, or keep a
- * deleted needle alive. A rebuild of the index repairs that, as long as the record still exists.
+ * Verifies that the records a vacuum is about to drop are really dead. Opening a volume compares only the last index
+ * rows with their records, so a corrupt older row may hide an intact record under another key or keep a deleted needle
+ * alive. An index rebuild can repair that only while the record still exists.
  *
- * <p>The rows come in ascending order of their offsets. A row that matches the header of its record accounts for the
- * record's bytes; bytes that no row accounts for are searched for whole records. Such a record is dead if a row or
- * another record of its key is after it. Live rows are not checked, because copying their records verifies them. Used
- * by one thread.
+ * <p>Rows arrive in ascending offset order. A row that matches its record's header accounts for that record's bytes;
+ * unaccounted bytes are scanned for complete records. Such a record is dead if a later row or record has the same key.
+ * Live rows are not checked, because copying their records verifies them. Not thread-safe.
  */
 public final class DroppedRecordCheck implements AutoCloseable {
-    /** Most rows that do not match their records; with more the index is useless for a vacuum. */
+    /** Maximum number of rows that may mismatch their records before the index is considered unusable for a vacuum. */
     private static final int MAX_MISFITS = 10_000;
     private static final int PAGE_BYTES = 4096;
-    /** Largest offset of a record that a row can express. Markers of deletions may be after it. */
+    /** The largest record offset that a row can represent. Delete markers may be located beyond it. */
     private static final long LAST_OFFSET = IndexEntry.OFFSET_LIMIT_BYTES - RecordVersion.UNIT_BYTES;
-    /** Entry of a key that has a row after its record. */
+    /** Sentinel entry for a key that has a row after its record. */
     private static final long SUPERSEDED = IndexEntry.of(LAST_OFFSET, Integer.MIN_VALUE);
 
     private final DiskFile dat;
@@ -47,13 +46,12 @@ public final class DroppedRecordCheck implements AutoCloseable {
     private long coveredEnd;
 
     /**
-     * The last state of each key according to the bytes without a row: a live entry, or a deleted one with the offset
-     * of the marker.
+     * The last state of each key according to the unaccounted bytes: a live entry, or a deleted entry with the marker's
+     * offset.
      */
     private @Nullable NeedleIndex found;
     /**
-     * Body lengths, by offset, in those rows of this gap that do not match; they distinguish an empty file from a
-     * deletion.
+     * Body lengths of the mismatched rows in the current gap, by offset. They distinguish empty files from deletions.
      */
     private final Map<Long, Integer> rowBodyBytes = new HashMap<>();
     private final List<Mismatch> deletions = new ArrayList<>();
@@ -62,7 +60,7 @@ public final class DroppedRecordCheck implements AutoCloseable {
 
     private record Mismatch(long keyBits, long offset, String what) {}
 
-    /** Called with the number of bytes read; may wait, and may end the check by throwing. */
+    /** Called with the number of bytes read. May block, or abort the check by throwing. */
     @FunctionalInterface
     public interface Reading {
         void read(long bytes) throws IOException;
@@ -72,13 +70,20 @@ public final class DroppedRecordCheck implements AutoCloseable {
     @FunctionalInterface
     public interface Findings {
         /**
-         * @param keyBits the key that would lose its content, or whose deleted content would reappear
-         * @param detail names file, offset and what can be done
+         * Reports a finding.
+         *
+         * @param keyBits the key whose content would be lost or resurrected
+         * @param detail the file, the offset and a remedy
          */
         void found(long keyBits, String detail) throws IOException;
     }
 
-    /** @param datEnd where the check ends; records appended after it meanwhile supersede earlier ones */
+    /**
+     * Creates the check.
+     *
+     * @param datEnd the offset at which the check ends; records appended beyond it in the meantime supersede earlier
+     *     ones
+     */
     public DroppedRecordCheck(
             DiskFile dat, RecordVersion version, NeedleIndex index, VolumeFiles files, long firstRecordAt, long datEnd, Reading reading)
             throws IOException {
@@ -92,12 +97,12 @@ public final class DroppedRecordCheck implements AutoCloseable {
         this.coveredEnd = firstRecordAt;
     }
 
-    /** Adds the row of a live needle, whose record is verified by the copy. */
+    /** Adds the row of a live needle, whose record is verified when it is copied. */
     public void addLive(long entry) throws IOException {
         coverBytes(IndexEntry.offset(entry), version.recordBytes(IndexEntry.bodyBytes(entry)));
     }
 
-    /** Takes any other row. Its offset must not be 0. */
+    /** Adds any other row. Its offset must not be 0. */
     public void addDead(long keyBits, long entry) throws IOException {
         long offset = IndexEntry.offset(entry);
         int bodyBytes = IndexEntry.bodyBytes(entry);
@@ -108,7 +113,7 @@ public final class DroppedRecordCheck implements AutoCloseable {
             coverBytes(offset, version.recordBytes(header.bodyBytes()));
             return;
         }
-        // Offsets of markers wrap around to 0 past the largest offset that a row can express.
+        // Marker offsets wrap around to 0 beyond the largest offset that a row can represent.
         NeedleHeader beyondLimit = deletion ? header(offset + IndexEntry.OFFSET_LIMIT_BYTES) : null;
         if (beyondLimit != null && beyondLimit.key().bits() == keyBits && beyondLimit.bodyBytes() == 0) return;
         if (header != null && misfits < MAX_MISFITS && isKeyDamaged(keyBits, entry, header)) {
@@ -124,7 +129,8 @@ public final class DroppedRecordCheck implements AutoCloseable {
     }
 
     /**
-     * True if other records of the two keys show that the row is right and the key in the record's header is damaged.
+     * Returns whether other records of the two keys show that the row is correct and the key in the record header is
+     * corrupt.
      */
     private boolean isKeyDamaged(long keyBits, long entry, NeedleHeader header) throws IOException {
         KeyMismatch mismatch = IndexCheck.mismatch(keyBits, entry, header);
@@ -137,7 +143,7 @@ public final class DroppedRecordCheck implements AutoCloseable {
      * Checks the rest of the file and reports the findings.
      *
      * @param idx the index file
-     * @param rows how many of its rows were passed to this check
+     * @param rows the number of its rows that were passed to this check
      */
     public void finish(DiskFile idx, long rows, Findings findings) throws IOException {
         coverBytes(datEnd, 0);
@@ -193,7 +199,7 @@ public final class DroppedRecordCheck implements AutoCloseable {
     }
 
     private void search(long from, long to) throws IOException {
-        // Searches as a rebuild of the index does, because nothing that a rebuild would find may be lost.
+        // Scan the same way an index rebuild does, so that nothing a rebuild would find is lost.
         new RecordWalk(dat, files.dat(), version, Math.min(to, datEnd), _ -> true).walk(from, 0, true, new RecordWalk.Visitor() {
             @Override
             public void record(RecordWalk.Found record) throws IOException {
@@ -223,18 +229,18 @@ public final class DroppedRecordCheck implements AutoCloseable {
             case DELETION_OR_EMPTY -> {
                 Integer bodyInRow = rowBodyBytes.get(record.offset());
                 if (bodyInRow != null) found.put(record.keyBits(), bodyInRow == 0 ? IndexEntry.of(offset, 0) : marker);
-                // A record without a row was never acknowledged. If it is a deletion, the needle that it deleted need
-                // not be kept.
+                // A record without a row was never acknowledged. If it is a deletion, the needle it deleted need not be
+                // kept.
                 else if (IndexEntry.isLive(found.find(record.keyBits()))) found.put(record.keyBits(), SUPERSEDED);
             }
         }
     }
 
-    /** The header at an offset; null if the file ends before it does. */
+    /** Returns the header at an offset, or null if it extends past the end of the file. */
     private @Nullable NeedleHeader header(long offset) throws IOException {
         if (offset + NeedleHeader.BYTES > datEnd) return null;
         if (offset < headersAt || offset + NeedleHeader.BYTES > headersAt + headers.limit()) {
-            // Reads to the end of the page, which is as fast as a smaller read and may include the next header.
+            // Read to the end of the page, which costs no more than a smaller read and may include the next header.
             long end = Math.min(datEnd, (offset + NeedleHeader.BYTES + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES);
             headersAt = offset;
             headers.clear().limit((int) (end - offset));

@@ -6,22 +6,24 @@ import dev.kelpfs.storage.needle.RecordVersion;
 import java.nio.ByteBuffer;
 
 /**
- * A record without body: an empty file or a deletion. Only its index row is reliable; this is what the record itself
- * shows. No checksum protects it, and a crash may have torn it and left zeros.
+ * Classifies a record without a body, which is either an empty file or a deletion. Only the index row is authoritative;
+ * this is what the record itself suggests. It has no checksum, and a crash may have torn it and left zeros.
  */
 public enum EmptyRecord {
-    /** Marked as a live empty upload. */
+    /** Explicitly marked as a live empty file. */
     LIVE_EMPTY,
-    /** A deletion, recognised by the checksum of the deleted needle or by its cookie. */
+    /** A deletion, identified by the deleted needle's checksum or by its cookie. */
     DELETION,
-    /** Either of the two: SeaweedFS does not distinguish them. */
+    /** Ambiguous, because SeaweedFS does not distinguish the two. */
     EITHER,
-    /** A torn write, which was never acknowledged. */
+    /** A torn write that was never acknowledged. */
     TORN;
 
     /**
-     * @param record everything but the padding, at least, from position 0 to the limit; {@code version} is that of its
-     *     volume
+     * Classifies a record.
+     *
+     * @param record the record from position 0 to the limit, with or without padding; {@code version} is its volume's
+     *     record version
      */
     public static EmptyRecord of(ByteBuffer record, RecordVersion version) {
         int tailAt = NeedleHeader.BYTES;

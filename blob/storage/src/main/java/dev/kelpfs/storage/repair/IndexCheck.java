@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Compares index rows with the headers of their records.
+ * Compares index rows with their record headers.
  *
- * <p>A row is damaged if it neither joins its neighbours nor matches its record, and also if it gives a valid record of
- * its key another length. Any other row that joins its neighbours contradicts its record. If row and record have
- * different keys, other records of these keys mostly show which of the two is right ({@link KeyMismatch}); the volume
- * becomes read-only if something cannot be read.
+ * <p>A row is corrupt if it is not contiguous with its neighbors and does not match its record, or if its length
+ * differs from that of a valid record with the same key. Any other contiguous row that does not match its record is a
+ * conflict. If the row and the record have different keys, other records of those keys usually show which is correct
+ * ({@link KeyMismatch}). The volume becomes read-only if anything is unreadable.
  */
 public final class IndexCheck {
     private final DiskFile dat;
@@ -41,20 +41,20 @@ public final class IndexCheck {
     }
 
     /**
-     * Returns an entry that makes a record with this body length unreadable: it gives another length, with another
-     * record size. See {@link RecordReader#isPossibleLength}.
+     * Returns an entry that makes a record with this body length unreadable, by specifying a length that gives a
+     * different record size. See {@link RecordReader#isPossibleLength}.
      */
     static long unreadable(long offset, int bodyBytes) {
         boolean tiny = bodyBytes >= 0 && bodyBytes <= RecordVersion.UNIT_BYTES;
         return IndexEntry.of(offset, tiny ? bodyBytes + RecordVersion.UNIT_BYTES : 1);
     }
 
-    /** True if the index file must be rebuilt. */
+    /** Returns whether the index file must be rebuilt. */
     public boolean isIndexDamaged() {
         return indexDamaged;
     }
 
-    /** The contradictions that were found, for people. */
+    /** Returns a human-readable description of the conflict found, if any. */
     public Optional<String> contradiction() {
         return contradiction;
     }
@@ -69,7 +69,7 @@ public final class IndexCheck {
         while (start.hasRemaining()) {
             if (dat.read(start, offset + start.position()) < 0) break;
         }
-        // Past the end of the data the row cannot be checked. The reference to it is recorded separately.
+        // A row past the end of the data cannot be checked. Such references are tracked separately.
         if (start.position() < NeedleHeader.BYTES + version.tailBytes()) return;
         NeedleHeader header = NeedleHeader.decode(start, 0);
         int bodyBytes = IndexEntry.bodyBytes(entry);
@@ -84,8 +84,8 @@ public final class IndexCheck {
         }
     }
 
-    // A row that lost the last byte of its length still joins its neighbours if both lengths give the same record size.
-    // The position of the checksum depends on the length, so the record itself shows which of them is right.
+    // A row that lost the last byte of its length is still contiguous if both lengths give the same record size. The
+    // checksum's position depends on the length, so the record itself shows which one is correct.
     private boolean isGoodOfOtherLength(long keyBits, int bodyBytes, NeedleHeader header, long offset) throws IOException {
         if (bodyBytes < 0 || header.key().bits() != keyBits || header.bodyBytes() <= 0) return false;
         try {
@@ -96,8 +96,8 @@ public final class IndexCheck {
         }
     }
 
-    // The torn row of a deletion looks like that of an empty file. So does the row of a record whose length was torn
-    // off, but then the record does not end where the next one starts.
+    // A torn deletion row looks like the row of an empty file. So does a row whose length was torn off, but then the
+    // record does not end where the next one starts.
     private boolean mayBeLive(boolean inLine) {
         return switch (EmptyRecord.of(start.flip(), version)) {
             case LIVE_EMPTY -> true;
@@ -132,7 +132,7 @@ public final class IndexCheck {
         if (contradiction.isEmpty()) contradiction = Optional.of(problem);
     }
 
-    /** Decides the cases that {@link #compare} left open. Call it once, at the end. */
+    /** Resolves the cases that {@link #compare} left open. Call once, at the end. */
     void decide(DiskFile idx) throws IOException {
         if (indexDamaged) return;
         KeyMismatch.loadOtherRecords(mismatches, idx);
@@ -151,7 +151,7 @@ public final class IndexCheck {
             case HEADER, EITHER -> {
                 if (needed) index.put(each.rowKey, each.unreadable());
                 if (isLast(each)) index.put(each.headerKey, each.headerEntry);
-                // A rebuilt index has the right row, and nothing else needs repair.
+                // Rebuilding the index restores the correct row, and nothing else needs repair.
                 if (!each.wasUndecided() && (verdict == KeyMismatch.Verdict.HEADER || !needed)) indexDamaged = true;
             }
             case NEITHER -> {
@@ -167,14 +167,14 @@ public final class IndexCheck {
         if (each.headerKey != 0 && each.headerKey != each.rowKey && isLast(each)) index.put(each.headerKey, each.unreadable());
     }
 
-    /** True if the row is the last one of its key. */
+    /** Returns whether the row is the last one for its key. */
     private boolean isDecisive(KeyMismatch each) {
         long now = index.find(each.rowKey);
         return IndexEntry.isLive(each.rowEntry) == IndexEntry.isLive(now)
                 && (!IndexEntry.isLive(now) || IndexEntry.offset(now) == each.offset());
     }
 
-    /** True if the index has no later record of the header's key. */
+    /** Returns whether the index has no later record for the header's key. */
     private boolean isLast(KeyMismatch each) {
         return !each.isHeaderSuperseded() && IndexEntry.offset(index.find(each.headerKey)) < each.offset();
     }

@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Rebuilds the index file of a volume from its data file, for tools. The volume must not be served meanwhile, so the
- * caller holds the lock of its directory. The data file is only read, and the old index file stays in place until the
- * new one is complete and durable. Where the data file does not show whether a record without content is a live empty
- * file or a deletion, the old index file decides.
+ * Rebuilds a volume's index file from its data file, for offline tools. The volume must not be served, so the caller
+ * must hold the directory lock. The data file is only read, and the old index stays in place until the new one is
+ * complete and durable. The old index also disambiguates bodiless records that could be either live empty files or
+ * deletions.
  */
 public final class IndexFix {
     private static final int CHUNK_ROWS = 4096;
@@ -36,27 +36,27 @@ public final class IndexFix {
     }
 
     /**
-     * What to write.
+     * Rebuild options.
      *
-     * @param withDeletions also writes the rows of deletions, and of records that were deleted or overwritten; without
-     *     it only the rows of live needles are written, and those after the last of them
-     * @param despiteDamage rebuilds also if parts of the data file are damaged; a damaged record keeps its row if its
-     *     key is known
+     * @param withDeletions whether to also write rows for deletions and for deleted or overwritten records; otherwise
+     *     only live rows, and the rows after the last live one, are written
+     * @param allowCorruption whether to rebuild even if parts of the data file are corrupt; a corrupt record keeps its
+     *     row if its key is known
      */
     public record Options(boolean withDeletions, boolean despiteDamage) {}
 
     /**
-     * What a rebuild found.
+     * The findings of a rebuild.
      *
-     * @param rows rows of the new index file
-     * @param liveNeedles needles in it
-     * @param deadRecords records in the data file that were overwritten or deleted
-     * @param guesses records without content that were taken for deletions although they might be live empty files,
-     *     because there was no old index file
-     * @param damages places inside the data file without a valid record
-     * @param told the first of them, for people
-     * @param tornBytes bytes at the end of the data file that form no whole record, as after a crash; the next start of
-     *     a server cuts them off and keeps them in a file
+     * @param rows number of rows in the new index file
+     * @param liveNeedles number of live needles in it
+     * @param deadRecords number of overwritten or deleted records in the data file
+     * @param guesses number of bodiless records that were assumed to be deletions for lack of an old index, although
+     *     they might be live empty files
+     * @param corruptions number of regions inside the data file without a valid record
+     * @param messages human-readable descriptions of the first few
+     * @param tornBytes trailing bytes that do not form a complete record, as after a crash; the next server start
+     *     truncates them and saves them to a file
      */
     public record Findings(
             long rows, long liveNeedles, long deadRecords, long guesses, long damages, List<String> told, long tornBytes) {
@@ -65,20 +65,20 @@ public final class IndexFix {
         }
     }
 
-    /** Outcomes of a rebuild. */
+    /** The result of a rebuild. */
     public sealed interface Result {
-        /** The new index file is in place, durably. */
+        /** The new index file is durably in place. */
         record Rebuilt(Findings findings) implements Result {}
 
-        /** The data file is damaged and the options do not allow that; the old index file is still in place. */
+        /** The data file is corrupt and the options do not allow that. The old index file is still in place. */
         record Damaged(Findings findings) implements Result {}
     }
 
     /**
-     * Rebuilds the index file; may block for long.
+     * Rebuilds the index file; may take a long time.
      *
-     * @throws RefusedVolumeException if there is no such volume, or its format is not supported here
-     * @throws IOException if the disk failed; the old index file is still in place then
+     * @throws VolumeRejectedException if the volume does not exist or its format is unsupported
+     * @throws IOException on a disk error, in which case the old index file is still in place
      */
     public static Result run(
             Disk disk, RandomGenerator random, VolumeFiles files, Options options, ScanObserver observer) throws IOException {
@@ -117,10 +117,10 @@ public final class IndexFix {
     }
 
     /**
-     * Moves the rows of live needles to the start of the file. Rows after the last of them stay: without them the next
-     * start would take their records for the remains of a crash, and deleted needles could reappear.
+     * Moves the live rows to the start of the file. Rows after the last live one are kept: without them, the next start
+     * would mistake their records for crash leftovers, and deleted needles could reappear.
      *
-     * @return number of rows left
+     * @return the number of rows remaining
      */
     private static long keepLive(DiskFile idx, NeedleIndex index) throws IOException {
         long[] lastLive = {-1};
@@ -140,7 +140,7 @@ public final class IndexFix {
         return IndexEntry.isLive(entry) && index.find(keyBits) == entry;
     }
 
-    /** Writes rows to the start of the file that is being read; it never overtakes the reader. */
+    /** Rewrites rows in place at the start of the file being read, never overtaking the reader. */
     private static final class Rows {
         private final DiskFile idx;
         private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK_ROWS * IndexRow.BYTES);

@@ -19,10 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Writes a new index file from the data file if the old one is missing, empty or has lost parts. The rest of the old
- * one is used for what the data file does not show: whether a record without body and without a mark is a live empty
- * file or a deletion (without an old file it counts as a deletion), deletions that have no marker, and the key of a
- * record whose header is damaged ({@link PreviousIndex}).
+ * Writes a new index file from the data file when the old one is missing, empty or incomplete. Whatever remains of the
+ * old index supplies what the data file cannot: whether an unmarked bodiless record is a live empty file or a deletion
+ * (assumed to be a deletion if there is no old index), deletions that have no marker, and the key of a record with a
+ * corrupt header ({@link PreviousIndex}).
  */
 public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
     private static final int CHUNK_BYTES = 64 * 1024;
@@ -34,8 +34,8 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
     private final long datBytes;
     private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
     /**
-     * The old rows of records without body, by offset: empty files and deletions. A volume can have many millions of them, and the heap of
-     * a server has no room for that.
+     * The old rows of bodiless records (empty files and deletions), by offset. Kept off-heap, because a volume can have
+     * many millions of them.
      */
     private final NeedleIndex knownBodiless;
     private final boolean fromScratch;
@@ -57,9 +57,9 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
     }
 
     /**
-     * Rebuilds the index file and puts it in place, durably.
+     * Rebuilds the index file and durably installs it.
      *
-     * @return the damage that was found, for people; empty if there is none
+     * @return a description of the corruption found, or empty if there is none
      */
     public static Optional<String> run(
             Disk disk, VolumeFiles files, DiskFile dat, RecordVersion version, long firstRecordAt) throws IOException {
@@ -69,16 +69,16 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
     }
 
     /**
-     * Writes the new index file, durably, under a temporary name; the current one is not changed.
+     * Durably writes the new index file under a temporary name, leaving the current one unchanged.
      *
-     * @throws IOException if the disk failed or is full; the new file is removed then
+     * @throws IOException on a disk error or a full disk, in which case the new file is deleted
      */
     static RebuildReport stage(
             Disk disk, VolumeFiles files, DiskFile dat, RecordVersion version, long firstRecordAt, ScanObserver observer)
             throws IOException {
         Path staged = files.stagedIdx();
         disk.delete(staged);
-        // A power loss can leave the index of a new volume empty. No deletion was acknowledged there.
+        // A power loss can leave a new volume's index empty. In that case no deletion was ever acknowledged.
         boolean known = disk.exists(files.idx());
         try (DiskFile out = disk.open(staged, Open.CREATE_NEW);
                 IndexRebuild rebuild = new IndexRebuild(out, version, dat.size(), !known, observer)) {
@@ -112,10 +112,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
         }
     }
 
-    /**
-     * Replaces the current index file by the new one, durably, and removes the caches that were derived from the old
-     * one.
-     */
+    /** Durably replaces the current index file with the new one and deletes the caches derived from the old one. */
     static void install(Disk disk, VolumeFiles files) throws IOException {
         disk.rename(files.stagedIdx(), files.idx());
         disk.syncDirectory(files.indexDirectory());
@@ -164,15 +161,15 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
         }));
     }
 
-    // A record after the last row was never acknowledged. Before it, the row of this record is lost, and the record
-    // may be a deletion or an empty file: in both cases the earlier content of the key must not reappear.
+    // A record after the last row was never acknowledged. An earlier one has lost its row and may be a deletion or an
+    // empty file; either way, the key's previous content must not reappear.
     private void unknown(RecordWalk.Found found) throws IOException {
         if (found.offset() > lastKnownOffset) return;
         row(found.keyBits(), IndexCheck.unreadable(found.offset(), found.bodyBytes()));
         report.countDamage("the record for key " + Long.toHexString(found.keyBits()) + " at offset " + found.offset() + " has lost its index row and could be an empty file or a deletion");
     }
 
-    // The record keeps its row, so that reading it fails. Without a row an older content of the key would reappear.
+    // Keep the record's row so that reads fail. Without it, older content for the key would reappear.
     @Override
     public void damaged(RecordWalk.Found found) throws IOException {
         boolean tornTail = found.end(version) >= datBytes && found.offset() > lastKnownOffset;
@@ -186,7 +183,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
 
     @Override
     public void gap(long from, long to) {
-        // A gap at the end of the file is a torn tail, which is cut off later.
+        // A gap at the end of the file is a torn tail, which is truncated later.
         if (to >= datBytes) {
             report.tornTail(to - from);
             return;

@@ -13,15 +13,15 @@ import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
 
 /**
- * Reads an index file into memory, row by row; later rows replace earlier ones (docs/protocol/disk-format.md, Index
- * file). Also records what the checks at opening need.
+ * Replays an index file into memory, with later rows replacing earlier ones (docs/protocol/disk-format.md, Index file).
+ * Also collects the data needed by the checks that run when a volume is opened.
  */
 public final class IndexReplay {
-    /** Loading needs the processor: more concurrent loads than processors would only take more memory. */
+    /** Loading is CPU-bound, so more concurrent loads than CPUs would only use more memory. */
     private static final int MAX_LOADERS = 16;
     private static final Semaphore LOADERS = new Semaphore(Math.min(MAX_LOADERS, Runtime.getRuntime().availableProcessors()));
 
-    /** A load of at least this many rows uses a second processor if one is idle. */
+    /** Loads of at least this many rows use a second CPU if one is idle. */
     private static final int MANY_ROWS = 100_000;
 
     private static final int RECENT_ROWS = 128;
@@ -32,38 +32,38 @@ public final class IndexReplay {
     private final RecordVersion version;
     private final long datBytes;
 
-    /** The row whose record ends last: its key and entry, 0 if no row has a record. */
+    /** Key and entry of the row whose record ends last; 0 if no row has a record. */
     private long lastKey;
     private long lastEntry;
     private long lastOffset;
     private long end;
 
-    /** The row of the last stored file, 0 if there is none; where its record starts. */
+    /** Entry and offset of the last stored file; 0 if there is none. */
     private long lastFileEntry;
     private long lastFileOffset;
 
-    /** First row whose record ends past the end of the data file. */
+    /** The first row whose record extends past the end of the data file. */
     private long beyondKey;
     private long beyondEntry;
 
-    /** True if a row is invalid: the file system lost a part of the file. */
+    /** True if a row is invalid, meaning that the file system lost part of the file. */
     private boolean holes;
     private long rows;
 
-    /** Number of deletions without a marker before the first row that has a record. */
+    /** Number of markerless deletions before the first row that has a record. */
     private long leadingDeletions;
     private long firstOffset = Long.MAX_VALUE;
 
-    /** True if every record starts after that of the previous row. */
+    /** True if every record starts after the previous row's record. */
     private boolean ascending = true;
 
-    /** The previous row: where its record ends, and whether it starts where the one before it ends. */
+    /** The previous row, where its record ends, and whether it is contiguous with its predecessor. */
     private long previousKey;
     private long previousEntry;
     private long previousEnd;
     private boolean previousContinues = true;
 
-    /** The last rows, and the last suspicious ones. */
+    /** The most recent rows, and the most recent suspicious rows. */
     private final RowSamples recent = new RowSamples(RECENT_ROWS);
     private final RowSamples suspects = new RowSamples(MAX_SUSPECTS);
 
@@ -75,9 +75,9 @@ public final class IndexReplay {
     }
 
     /**
-     * Reads the whole file. Waits while too many others are being loaded.
+     * Replays the whole file, blocking while too many other loads are running.
      *
-     * @param all how many rows it has
+     * @param all the number of rows in the file
      */
     void run(DiskFile idx, long all) throws IOException {
         if (all == 0) return;
@@ -93,7 +93,7 @@ public final class IndexReplay {
         sample(datBytes);
     }
 
-    /** Waits for one permit. Takes a second one for many rows, if it is free and no other load waits for its first. */
+    /** Waits for one permit. For large loads, also takes a second one if it is free and no other load is waiting. */
     static int takeThreads(Semaphore free, long rows) {
         free.acquireUninterruptibly();
         return rows > MANY_ROWS && !free.hasQueuedThreads() && free.tryAcquire() ? 2 : 1;
@@ -107,7 +107,7 @@ public final class IndexReplay {
         }
     }
 
-    /** Records what the checks need of a row, in the order of the file; returns false if the row is invalid. */
+    /** Collects check data for a row, in file order. Returns false if the row is invalid. */
     private boolean note(long keyBits, long entry) {
         long offset = IndexEntry.offset(entry);
         int bodyBytes = IndexEntry.bodyBytes(entry);
@@ -129,7 +129,7 @@ public final class IndexReplay {
         previousKey = keyBits;
         previousEntry = wrapped ? 0 : entry;
         previousEnd = recordEnd;
-        // Missing padding is no loss.
+        // Missing padding is harmless.
         if (recordEnd - version.paddingBytes(Math.max(0, bodyBytes)) > datBytes && beyondEntry == 0) {
             beyondKey = keyBits;
             beyondEntry = entry;
@@ -148,16 +148,15 @@ public final class IndexReplay {
     }
 
     /**
-     * True for the marker of a deletion past the largest offset that a row can express; offsets wrap around to 0
-     * there.
+     * Returns whether this is a delete marker beyond the largest offset that a row can represent, where offsets wrap
+     * around to 0.
      */
     private boolean isWrapped(long offset, int bodyBytes) {
         return bodyBytes == IndexEntry.DELETED_BODY_BYTES && end >= IndexEntry.OFFSET_LIMIT_BYTES
                 && offset == end - IndexEntry.OFFSET_LIMIT_BYTES && end < datBytes;
     }
 
-    // A row that the next one does not join may be damaged, and the row of an empty file may be the torn one of a
-    // deletion.
+    // A row that is not contiguous with the next may be corrupt, and an empty file's row may be a torn deletion row.
     private void sample(long next) {
         if (previousEntry == 0) return;
         boolean inLine = previousContinues && previousEnd == next;
@@ -166,8 +165,8 @@ public final class IndexReplay {
     }
 
     /**
-     * Compares about the last hundred rows, and the suspicious ones, with their records. Files that other tools have
-     * sorted have many suspicious rows, so only the last few hundred of them are checked.
+     * Compares roughly the last hundred rows, plus the suspicious ones, with their records. Files sorted by other tools
+     * have many suspicious rows, so only the last few hundred are checked.
      */
     public IndexCheck check(DiskFile dat, Path path, DiskFile idx) throws IOException {
         IndexCheck check = new IndexCheck(dat, path, version, index);
@@ -177,41 +176,41 @@ public final class IndexReplay {
         return check;
     }
 
-    /** True if the rows are in the order of their records. */
+    /** Returns whether the rows are in record order. */
     public boolean isAscending() {
         return ascending;
     }
 
     /**
-     * True if the file begins with rows of deletions that have no record, and the first record has no row. This is an
-     * old defect of SeaweedFS, which wrote such rows in place of those of the first records.
+     * Returns whether the file starts with deletion rows that have no record while the first record has no row. This
+     * results from an old SeaweedFS bug that wrote such rows over those of the first records.
      */
     public boolean lacksFirstRecords(long firstRecordAt) {
         return leadingDeletions > 0 && firstOffset > firstRecordAt && firstRecordAt < datBytes;
     }
 
-    /** True if a row is invalid. */
+    /** Returns whether any row is invalid. */
     public boolean hasHoles() {
         return holes;
     }
 
-    /** Takes a row that was appended to the file. */
+    /** Applies a row that was appended to the file. */
     void added(long keyBits, long entry) {
         rows++;
         if (note(keyBits, entry)) count(keyBits, entry, index.apply(keyBits, entry));
     }
 
-    /** Number of rows in the file. */
+    /** Returns the number of rows in the file. */
     public long rows() {
         return rows;
     }
 
-    /** True if at least one row has a record. */
+    /** Returns whether at least one row refers to a record. */
     public boolean namesRecords() {
         return end != 0;
     }
 
-    /** End of the last record that has a row. */
+    /** Returns the end offset of the last indexed record. */
     public long end() {
         return end;
     }
@@ -224,12 +223,15 @@ public final class IndexReplay {
         return lastEntry;
     }
 
-    /** Entry of the stored file whose record starts last, overwritten and deleted ones included; 0 if there is none. */
+    /**
+     * Returns the entry of the stored file whose record starts last, even if it was overwritten or deleted, or 0 if
+     * there is none.
+     */
     public long lastFileEntry() {
         return lastFileEntry;
     }
 
-    /** Start of the record that ends last. */
+    /** Returns the start offset of the record that ends last. */
     public long lastOffset() {
         return lastOffset;
     }

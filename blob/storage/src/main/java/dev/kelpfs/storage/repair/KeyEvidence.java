@@ -11,12 +11,12 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a record against another record of the same key, to tell whether it belongs to that key, without trusting the
- * key in its header. It uses two facts: overwriting a file requires its cookie, and a deletion keeps the checksum of
- * the deleted needle. Used by one thread.
+ * Determines whether a record belongs to a key, without trusting its header, by checking it against another record of
+ * that key. Relies on two facts: an overwrite requires the file's cookie, and a deletion keeps the deleted needle's
+ * checksum. Not thread-safe.
  */
 final class KeyEvidence {
-    /** Whether the record belongs to the key. */
+    /** The outcome of checking whether a record belongs to a key. */
     enum Match {
         YES,
         NO,
@@ -34,20 +34,22 @@ final class KeyEvidence {
     }
 
     /**
-     * @param offset of the record in question
+     * Checks a record against another record of the key.
+     *
+     * @param offset the offset of the record in question
      * @param deletion whether it is a delete marker
-     * @param other entry of another record with the key, live or deleted, or {@link IndexEntry#ABSENT}
+     * @param other the live or deleted entry of another record with the key, or {@link IndexEntry#ABSENT}
      */
     Match compare(long offset, boolean deletion, long keyBits, long other) throws IOException {
         long otherOffset = IndexEntry.offset(other);
-        // A deletion is after the record that it deletes.
+        // A deletion always follows the record it deletes.
         if (otherOffset == 0 || otherOffset == offset || (deletion && otherOffset > offset)) return Match.UNKNOWN;
         NeedleHeader content = header(otherOffset);
         if (content == null || content.key().bits() != keyBits || content.bodyBytes() < 0) return Match.UNKNOWN;
         NeedleHeader ownHeader = header(offset);
         if (ownHeader == null) return Match.UNKNOWN;
         if (!deletion) return match(ownHeader.cookie().equals(content.cookie()));
-        // Some markers are written without reading the deleted record, and with any cookie.
+        // Some markers are written without reading the deleted record, with an arbitrary cookie.
         int checksum = start.getInt(NeedleHeader.BYTES);
         if (checksum == 0) return Match.YES;
         if (content.bodyBytes() == 0) return match(RecordEncoder.mayDeleteEmpty(checksum));
@@ -58,7 +60,7 @@ final class KeyEvidence {
         return yes ? Match.YES : Match.NO;
     }
 
-    // A vacuum converts the checksums of the records that it copies to the plain form, but not those of markers.
+    // A vacuum converts the checksums of copied records to the plain form, but not those of markers.
     private boolean deletes(int checksum, long contentOffset, int bodyBytes) throws IOException {
         start.clear().limit(Integer.BYTES);
         if (!isFilled(contentOffset + NeedleHeader.BYTES + bodyBytes)) return false;
@@ -66,7 +68,7 @@ final class KeyEvidence {
         return NeedleChecksum.matches(checksum, stored) || NeedleChecksum.matches(stored, checksum);
     }
 
-    /** The header at an offset, with four more bytes in the buffer; null if the file ends before. */
+    /** Reads the header at an offset, plus four more bytes, into the buffer. Returns null if the file is too short. */
     private @Nullable NeedleHeader header(long offset) throws IOException {
         start.clear();
         return isFilled(offset) ? NeedleHeader.decode(start, 0) : null;
@@ -79,7 +81,7 @@ final class KeyEvidence {
         return true;
     }
 
-    /** True if a live empty file of the key is there, marked as such. */
+    /** Returns whether the record at the offset is explicitly marked as a live empty file with this key. */
     boolean isLiveEmpty(long offset, long keyBits) throws IOException {
         ByteBuffer record = ByteBuffer.allocate((int) version.recordBytes(0));
         while (record.hasRemaining()) {
@@ -94,7 +96,7 @@ final class KeyEvidence {
         return version.recordBytes(IndexEntry.bodyBytes(entry));
     }
 
-    /** True if two rows have the same record size and are both deletions or both not. */
+    /** Returns whether two rows have the same record size and agree on being a deletion. */
     boolean isSimilar(long entry, long other) {
         boolean deletion = IndexEntry.bodyBytes(entry) == IndexEntry.DELETED_BODY_BYTES;
         return deletion == (IndexEntry.bodyBytes(other) == IndexEntry.DELETED_BODY_BYTES)

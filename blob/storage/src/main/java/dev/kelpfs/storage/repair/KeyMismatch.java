@@ -12,35 +12,35 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A record whose header and index row have different keys, so one of the two is damaged. Other records of these keys
- * mostly show which. Used by one thread.
+ * A record whose header and index row have different keys, meaning that one of them is corrupt. Other records of the
+ * two keys usually show which. Not thread-safe.
  */
 final class KeyMismatch {
-    /** Most mismatches that are examined one by one; with more the index may belong to other data. */
+    /** Maximum number of mismatches examined individually; with more, the index may belong to different data. */
     static final int MAX_EXAMINED = 64;
 
-    /** Keys that one client was assigned together have the same cookie and are adjacent. */
+    /** Keys assigned to a client in one batch are adjacent and share a cookie. */
     private static final int BATCH_BITS = 16;
 
-    /** Which of the two keys is right. */
+    /** The decision on which key is correct. */
     enum Verdict {
-        /** The row's key: the record belongs to it and cannot be read. */
+        /** The row's key is correct: the record belongs to it but is unreadable. */
         ROW,
-        /** The header's key: the record is valid, and the row must be replaced. */
+        /** The header's key is correct: the record is valid, and the row must be replaced. */
         HEADER,
-        /** Unknown, and the header's key has no other content that could be meant. */
+        /** Undetermined, and the header's key has no other content that it could be confused with. */
         EITHER,
-        /** Unknown, and under either key a read could return the content of another file. */
+        /** Undetermined, and a read of either key could return another file's content. */
         NEITHER
     }
 
     final long rowKey;
     final long rowEntry;
-    /** 0 if the header is lost. */
+    /** The key in the header, or 0 if the header is lost. */
     final long headerKey;
-    /** The entry that a row made from the header would have. */
+    /** The entry that a row derived from the header would have. */
     final long headerEntry;
-    /** Position of its row in an index that is built from the headers. */
+    /** The row's position in an index built from the headers. */
     final long place;
 
     private long otherOfRowKey;
@@ -64,33 +64,33 @@ final class KeyMismatch {
         return IndexEntry.bodyBytes(headerEntry) == IndexEntry.DELETED_BODY_BYTES;
     }
 
-    /** An entry that points to the record but makes reading it fail. */
+    /** Returns an entry that points to the record but makes reads fail. */
     long unreadable() {
         return IndexCheck.unreadable(offset(), Math.max(0, IndexEntry.bodyBytes(headerEntry)));
     }
 
-    /** True if an earlier rebuild of the index wrote this row because it could not decide. */
+    /** Returns whether an earlier index rebuild wrote this row because it could not decide. */
     boolean wasUndecided() {
         return rowEntry == unreadable();
     }
 
-    /** True if the row's key was stored again or deleted after the record, so that the record is not needed. */
+    /** Returns whether the row's key was overwritten or deleted after this record, making the record obsolete. */
     boolean isSuperseded() {
         return rowKeySuperseded;
     }
 
-    /** True if the header's key was stored again or deleted after the record. */
+    /** Returns whether the header's key was overwritten or deleted after this record. */
     boolean isHeaderSuperseded() {
         return headerKeySuperseded;
     }
 
-    /** Sets the entries that an index has for the two keys, instead of calling the other {@link #loadOtherRecords}. */
+    /** Sets the two keys' entries directly from an index, as an alternative to the static {@link #loadOtherRecords}. */
     void loadOtherRecords(long entryOfRowKey, long entryOfHeaderKey) {
         otherOfRowKey = entryOfRowKey;
         otherOfHeaderKey = entryOfHeaderKey;
     }
 
-    /** Finds other records of the two keys of each mismatch, in one pass over an index file. */
+    /** Finds other records for both keys of each mismatch, in a single pass over an index file. */
     static void loadOtherRecords(List<KeyMismatch> mismatches, DiskFile idx) throws IOException {
         if (mismatches.isEmpty()) return;
         Map<Long, List<KeyMismatch>> byKey = new HashMap<>();
@@ -116,7 +116,7 @@ final class KeyMismatch {
         }
     }
 
-    /** Returns the last content before the record, or the first one after it if there is none. */
+    /** Prefers the last live record before this one, or else the first one after it. */
     private long nearerRecord(long known, long entry) {
         long offset = IndexEntry.offset(entry);
         if (!IndexEntry.isLive(entry) || (isDeletion() && offset > offset())) return known;
@@ -141,7 +141,7 @@ final class KeyMismatch {
         return header == Match.UNKNOWN ? Verdict.EITHER : Verdict.NEITHER;
     }
 
-    /** Describes for people what is wrong, where, and what to do. */
+    /** Returns a human-readable description of the problem, its location and a remedy. */
     String describe(Verdict verdict) {
         String row = Long.toHexString(rowKey);
         String header = Long.toHexString(headerKey);

@@ -12,7 +12,7 @@ import dev.kelpfs.storage.needle.RecordVersion;
 import java.io.IOException;
 import java.util.random.RandomGenerator;
 
-/** An index file and its content in memory, before they become part of a file generation. */
+/** An index file and its in-memory contents, before they become part of a file generation. */
 public record LoadedIndex(DiskFile file, NeedleIndex index, VolumeCounters counters, IndexReplay replay) {
     public static LoadedIndex load(
             Disk disk, RandomGenerator random, VolumeFiles files, RecordVersion version, long datBytes, boolean writable)
@@ -21,7 +21,7 @@ public record LoadedIndex(DiskFile file, NeedleIndex index, VolumeCounters count
         try {
             long bytes = file.size();
             long torn = bytes % IndexRow.BYTES;
-            // If the record of the torn row is complete, its row is restored from the data file.
+            // If the torn row's record is complete, the row is restored from the data file.
             if (writable && torn != 0) file.truncate(bytes - torn);
             return load(random, file, bytes / IndexRow.BYTES, version, datBytes);
         } catch (IOException | RuntimeException | Error failed) {

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares an index that was built from the headers of the records with the old one, row by row in the order of the
- * data file. No checksum protects the key in a header: if it is damaged, the original key has lost its row, and another
- * key would return content that is not its own. Used by one thread.
+ * Compares an index built from record headers with the old index, row by row in data file order. The key in a header
+ * has no checksum; if it is corrupt, the original key loses its row and another key would return the wrong content. Not
+ * thread-safe.
  */
 final class PreviousIndex {
     private static final Logger LOG = LoggerFactory.getLogger(PreviousIndex.class);
@@ -28,17 +28,21 @@ final class PreviousIndex {
     private final List<KeyMismatch> mismatches = new ArrayList<>();
     private final RowCursor cursor;
 
-    /** What the old rows say about the current offset. */
+    /** What the old rows indicate about the current offset. */
     private long offset;
     private @Nullable KeyMismatch mismatch;
     private boolean confirmed;
     /** End of the part of the current gap that the old rows account for. */
     private long knownTo;
 
-    /** Bytes inside the data file that form no record. */
+    /** A region of the data file that contains no valid record. */
     record Gap(long from, long to) {}
 
-    /** @param newIndex the new index file, complete, with its rows in the order of their offsets */
+    /**
+     * Creates the comparison.
+     *
+     * @param newIndex the complete new index file, with rows in offset order
+     */
     PreviousIndex(DiskFile newIndex, KeyEvidence evidence, List<Gap> gaps) throws IOException {
         this.newIndex = newIndex;
         this.evidence = evidence;
@@ -46,7 +50,7 @@ final class PreviousIndex {
         this.cursor = new RowCursor(newIndex);
     }
 
-    /** Corrects the new rows where the old ones are right, and reports what cannot be read. */
+    /** Corrects the new rows where the old ones are right, and reports unreadable records. */
     void correct(DiskFile old, RebuildReport report) throws IOException {
         cursor.next();
         RowsByOffset.walk(old, old.size() / IndexRow.BYTES, (_, keyBits, entry) -> compare(keyBits, entry));
@@ -57,7 +61,7 @@ final class PreviousIndex {
             return;
         }
         KeyMismatch.loadOtherRecords(mismatches, newIndex);
-        // Backwards, so that the positions of the remaining ones do not change.
+        // Work backwards, so that insertions do not shift the remaining positions.
         for (KeyMismatch each : mismatches.reversed()) correct(each, report);
     }
 
@@ -81,15 +85,14 @@ final class PreviousIndex {
         return cursor.isOnRow() && IndexEntry.offset(cursor.entry()) != 0;
     }
 
-    // If another row agrees with the header, the one that does not belongs to a record elsewhere, and its offset is
-    // damaged.
+    // If another row matches the header, the mismatched row has a corrupt offset and belongs to a different record.
     private void finishOffset() {
         if (mismatch != null && !confirmed) mismatches.add(mismatch);
         mismatch = null;
         confirmed = false;
     }
 
-    /** True if the row describes a record in a gap of the data file. */
+    /** Returns whether the row describes a record in a gap in the data file. */
     private boolean isLost(long entry) {
         long end = offset + evidence.recordBytes(entry);
         for (Gap gap : gaps) {
@@ -109,9 +112,9 @@ final class PreviousIndex {
             }
             case ROW -> {
                 boolean empty = IndexEntry.bodyBytes(each.rowEntry) == 0;
-                // The search for the next record skips records without body.
+                // The scan for the next record skips bodiless records.
                 boolean whole = each.headerKey == 0 && empty && evidence.isLiveEmpty(each.offset(), each.rowKey);
-                // Nothing verifies the other empty records, and a torn row looks like that of an empty file.
+                // Other empty records cannot be verified, and a torn row looks like the row of an empty file.
                 boolean doubtful = each.headerKey == 0 && empty && !whole;
                 if (each.headerKey == 0) insert(each.place, report);
                 write(each.place, each.rowKey, doubtful ? each.unreadable() : each.headerEntry);
@@ -135,7 +138,7 @@ final class PreviousIndex {
         newIndex.write(row.flip(), place * IndexRow.BYTES);
     }
 
-    /** Inserts space for a row: all rows from there on move by one. */
+    /** Makes space for a row by shifting all subsequent rows by one. */
     private void insert(long place, RebuildReport report) throws IOException {
         long start = place * IndexRow.BYTES;
         ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, newIndex.size()));

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Collects the findings of an index rebuild. Used by one thread. */
+/** Collects the findings of an index rebuild. Not thread-safe. */
 final class RebuildReport {
-    /** Most findings with a text; further ones are only counted. */
+    /** Maximum number of messages kept; further findings are only counted. */
     private static final int MAX_MESSAGES = 20;
 
     private final List<String> texts = new ArrayList<>();
@@ -32,22 +32,22 @@ final class RebuildReport {
         tornBytes += bytes;
     }
 
-    /** Rows written. */
+    /** Returns the number of rows written. */
     long rows() {
         return rows;
     }
 
-    /** Records without content that were taken for deletions although they might be live empty files. */
+    /** Returns the number of bodiless records that were assumed to be deletions but might be live empty files. */
     long guesses() {
         return guesses;
     }
 
-    /** Places inside the file without a valid record. */
+    /** Returns the number of regions inside the file without a valid record. */
     long damages() {
         return damages;
     }
 
-    /** The first of them, for people. */
+    /** Returns human-readable descriptions of the first few corrupt regions. */
     List<String> messages() {
         return List.copyOf(texts);
     }
@@ -56,7 +56,9 @@ final class RebuildReport {
         return texts.stream().findFirst();
     }
 
-    /** Bytes at the end of the file that form no whole record: a write that a crash interrupted. */
+    /**
+     * Returns the number of trailing bytes that do not form a complete record, left by a write interrupted by a crash.
+     */
     long tornBytes() {
         return tornBytes;
     }

@@ -13,18 +13,18 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the records in a part of a data file without an index. A record is accepted if it is complete and its checksum
- * is valid. If there is no valid record but a header whose length leads to the end of the part or to the start of a
- * valid record, it is a damaged record. Anything else ends a careful walk; a searching walk goes on at the next
- * boundary.
+ * Scans a range of a data file for records without using an index. A record is accepted if it is complete and its
+ * checksum is valid. A header without a valid record counts as a corrupt record if its length leads to the end of the
+ * range or the start of a valid record. Anything else ends a strict scan, whereas a searching scan continues at the
+ * next alignment boundary.
  *
- * <p>Only the search for a completely lost index may go on: uploaded data can look like a record, and must not become
- * one in the remains of a torn write.
+ * <p>Searching is allowed only when the index is completely lost: uploaded data can look like a record, and must not be
+ * mistaken for one in the remains of a torn write.
  *
- * <p>A record without body has no checksum, so it is accepted only if its key is not 0, if (version 3) it has a time,
- * in a careful walk later than that of the previous record (a vacuum of SeaweedFS sorts records by key), and if its
- * padding is zero or the mark of a live empty file. In versions 1 and 2 it needs the mark, or the cookie of a marker,
- * or a row that points to it.
+ * <p>A bodiless record has no checksum, so it is accepted only if its key is non-zero, its padding is zero or the
+ * live-empty mark, and (in version 3) it has a timestamp. In a strict scan only, that timestamp must be later than the
+ * previous record's, since a SeaweedFS vacuum sorts records by key. In versions 1 and 2 it needs the mark, the marker
+ * cookie, or an index row that points to it.
  */
 final class RecordWalk {
     private final DiskFile file;
@@ -37,8 +37,11 @@ final class RecordWalk {
     private boolean ordered;
 
     /**
-     * @param end where the part ends, usually the length of the file
-     * @param named true for an offset at which an index row has a record without body, or if there is no index left
+     * Creates a scan.
+     *
+     * @param end the end of the range, usually the file length
+     * @param indexed true for offsets at which an index row has a bodiless record, or for all offsets if no index
+     *     remains
      */
     RecordWalk(DiskFile file, Path path, RecordVersion version, long end, LongPredicate named) {
         this.named = named;
@@ -52,35 +55,35 @@ final class RecordWalk {
     enum Kind {
         /** A record with data. */
         DATA,
-        /** No data, and marked as a live empty file. */
+        /** A bodiless record marked as a live empty file. */
         LIVE_EMPTY,
-        /** No data, and the checksum of a deleted needle or the cookie of a marker. */
+        /** A bodiless record with a deleted needle's checksum or the marker cookie. */
         DELETION,
-        /**
-         * No data, and either of the two: SeaweedFS does not mark them, and a torn write may have lost the mark.
-         */
+        /** An ambiguous bodiless record: SeaweedFS does not mark them, and a torn write may have lost the mark. */
         DELETION_OR_EMPTY
     }
 
-    /** A record that was found. */
+    /** A record found by the scan. */
     record Found(long offset, long keyBits, int bodyBytes, Kind kind, long appendEpochNanos) {
         long end(RecordVersion version) {
             return offset + version.recordBytes(bodyBytes);
         }
     }
 
-    /** Called for what is found, in ascending order. */
+    /** Receives the scan's findings in ascending offset order. */
     interface Visitor {
         void record(Found found) throws IOException;
 
-        /** A header whose record fails its check; it extends to the next record or to the end. */
+        /**
+         * Called for a header whose record fails verification. It extends to the next record or the end of the range.
+         */
         void damaged(Found found) throws IOException;
 
-        /** Bytes that form no record; {@code to} may be the end of the part. */
+        /** Called for bytes that form no record; {@code to} may be the end of the range. */
         void gap(long from, long to) throws IOException;
     }
 
-    /** Walks from a boundary to the end of the part. */
+    /** Scans from a record boundary to the end of the range. */
     void walk(long from, long lastEpochNanosBefore, boolean searching, Visitor visitor) throws IOException {
         lastEpochNanos = lastEpochNanosBefore;
         ordered = !searching;
@@ -109,7 +112,7 @@ final class RecordWalk {
         if (gapFrom >= 0) visitor.gap(gapFrom, end);
     }
 
-    // Inside a gap two invalid records must not confirm each other, so the next record needs a checksum, too.
+    // Inside a gap, two invalid records must not confirm each other, so the next record must have a checksum too.
     private @Nullable Found damagedAt(long at, boolean inGap) throws IOException {
         if (end - at < NeedleHeader.BYTES) return null;
         small.clear().limit(NeedleHeader.BYTES);
@@ -122,10 +125,10 @@ final class RecordWalk {
         return next < end && recordAt(next, inGap) != null ? damagedRecord : null;
     }
 
-    // Inside a gap only a record with a checksum is accepted: any 32 bytes may look like one without.
+    // Inside a gap, accept only records with a checksum: any 32 bytes could look like a record without one.
     private @Nullable Found recordAt(long at, boolean inGap) throws IOException {
         int least = (int) version.recordBytes(0);
-        // The last record may miss some of its padding.
+        // The last record may be missing some of its padding.
         if (end - at < least - RecordVersion.UNIT_BYTES) return null;
         small.clear().limit((int) Math.min(least, end - at));
         RecordReader.readFully(file, path, small, at, at);
@@ -164,15 +167,14 @@ final class RecordWalk {
         return new Found(at, keyBits, 0, kind, nanos);
     }
 
-    // Versions 1 and 2 have no time, and SeaweedFS fills their padding with arbitrary bytes, so the remains of a
-    // torn write can look like one of its records. The remains of a record with data are not directly followed by
-    // another record.
+    // Versions 1 and 2 have no timestamp, and SeaweedFS pads them with arbitrary bytes, so the remains of a torn write
+    // can look like one of its records. Such remains, however, are not directly followed by another record.
     private boolean isBodiless(long at, Kind kind) throws IOException {
         if (hasOwnMark(kind)) return true;
         return named.test(at) && (kind == Kind.DELETION || isFollowed(at + version.recordBytes(0)));
     }
 
-    /** True for a live empty file with a mark, or in versions 1 and 2 for a marker that Kelp wrote. */
+    /** Returns whether this is a marked live empty file or, in versions 1 and 2, a marker written by Kelp. */
     private boolean hasOwnMark(Kind kind) {
         return kind == Kind.LIVE_EMPTY || NeedleHeader.decode(small, 0).cookie().equals(RecordEncoder.MARKER_COOKIE);
     }

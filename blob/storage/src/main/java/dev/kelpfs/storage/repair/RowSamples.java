@@ -2,23 +2,31 @@ package dev.kelpfs.storage.repair;
 
 import java.util.Arrays;
 
-/** Keeps the last few rows of some kind in a ring buffer, to be checked later. */
+/** A ring buffer of the most recent rows of some kind, kept for later checking. */
 final class RowSamples {
     private static final int LONGS = 3;
     private static final int FIRST_ROOM = 8;
 
-    /** Grows to its full length only if needed; most volumes do not. */
+    /** Grows to full capacity only on demand, which most volumes never need. */
     private long[] ring;
     private final int mask;
     private long added;
 
-    /** @param most a power of two */
+    /**
+     * Creates the buffer.
+     *
+     * @param capacity must be a power of two
+     */
     RowSamples(int most) {
         this.mask = most - 1;
         ring = new long[LONGS * Math.min(most, FIRST_ROOM)];
     }
 
-    /** @param inLine true if the record joins those of the rows before and after */
+    /**
+     * Adds a row.
+     *
+     * @param contiguous whether the record adjoins the records of the previous and next rows
+     */
     void add(long keyBits, long entry, boolean inLine) {
         int at = ((int) added++ & mask) * LONGS;
         if (at == ring.length) ring = Arrays.copyOf(ring, 2 * ring.length);

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** One record that a {@link VolumeScan} has reached but not read yet; valid while the scan is open. */
+/** A record that a {@link VolumeScan} has reached but not yet read. Valid while the scan is open. */
 public final class ScannedRecord {
     private static final int PIECE_BYTES = 1 << 20;
 
@@ -29,7 +29,7 @@ public final class ScannedRecord {
         this.live = live;
     }
 
-    /** Receives the data of a record piece by piece; a piece is valid during the call only. */
+    /** Receives a record's data in pieces. Each piece is valid only during the call. */
     @FunctionalInterface
     public interface DataSink {
         void take(ByteBuffer piece) throws IOException;
@@ -39,22 +39,22 @@ public final class ScannedRecord {
         return new NeedleKey(keyBits);
     }
 
-    /** False if the needle was deleted or overwritten. */
+    /** Returns false if the needle was deleted or overwritten. */
     public boolean isLive() {
         return live;
     }
 
-    /** Where the record starts in the data file. */
+    /** Returns the record's start offset in the data file. */
     public long offset() {
         return IndexEntry.offset(entry);
     }
 
-    /** Where it ends. */
+    /** Returns the record's end offset. */
     public long end() {
         return offset() + dat.version().recordBytes(bodyBytes());
     }
 
-    /** True if there is no data; such a record has only key and cookie. */
+    /** Returns whether the record has no data, in which case it has only a key and a cookie. */
     public boolean isEmpty() {
         return bodyBytes() == 0;
     }
@@ -64,9 +64,9 @@ public final class ScannedRecord {
     }
 
     /**
-     * Reads everything but the data, whose checksum is not verified.
+     * Reads everything except the data, without verifying the checksum.
      *
-     * @throws DamagedRecordException if it is not the record that the index names
+     * @throws CorruptRecordException if the record does not match its index row
      */
     public NeedleMetadata metadata() throws IOException {
         if (isEmpty()) return verify();
@@ -74,9 +74,9 @@ public final class ScannedRecord {
     }
 
     /**
-     * Reads the whole record, verifies its checksum, and returns everything but the data.
+     * Reads the whole record, verifies its checksum and returns everything except the data.
      *
-     * @throws DamagedRecordException if it is not the record that the index names, or its checksum fails
+     * @throws CorruptRecordException if the record does not match its index row or fails its checksum
      */
     public NeedleMetadata verify() throws IOException {
         return RecordReader.verify(dat.file(), path, dat.version(), offset(), keyBits, bodyBytes());
@@ -85,7 +85,7 @@ public final class ScannedRecord {
     /**
      * Reads the data as stored, without verifying the checksum.
      *
-     * @param dataBytes its length, from {@link NeedleMetadata#dataBytes()}
+     * @param dataBytes the data length, from {@link NeedleMetadata#dataBytes()}
      */
     public void readData(int dataBytes, DataSink sink) throws IOException {
         ByteBuffer piece = ByteBuffer.allocate(Math.min(PIECE_BYTES, dataBytes));

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repairs what a crash left after the last record that has an index row: complete records get their rows, and the
- * bytes after the last of them are cut off and kept in a separate file. Records that have a row are never changed.
+ * Repairs what a crash left after the last indexed record. Complete records get index rows, and any bytes after them
+ * are truncated and saved to a separate file. Indexed records are never modified.
  */
 public final class TailRepair implements RecordWalk.Visitor {
     private static final Logger LOG = LoggerFactory.getLogger(TailRepair.class);
@@ -30,14 +30,21 @@ public final class TailRepair implements RecordWalk.Visitor {
     private final DiskFile dat;
     private final DiskFile idx;
     private final RecordVersion version;
-    /** Rows to be written: a server that is killed leaves a few, but a restored copy can lack those of many millions of records. */
+    /**
+     * Buffer of rows to write. A killed server leaves only a few, but a restored backup can lack rows for many millions
+     * of records.
+     */
     private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK_ROWS * IndexRow.BYTES);
     private final IndexReplay rows;
     private long added;
     private long goodEnd;
     private @Nullable Path keptIn;
 
-    /** @param rows receives the added rows, in order, as they are written to the index file */
+    /**
+     * Creates the repair.
+     *
+     * @param rows receives the added rows in order as they are written to the index file
+     */
     public TailRepair(Disk disk, VolumeFiles files, DiskFile dat, DiskFile idx, RecordVersion version, IndexReplay rows) {
         this.disk = disk;
         this.files = files;
@@ -48,10 +55,10 @@ public final class TailRepair implements RecordWalk.Visitor {
     }
 
     /**
-     * Repairs the part from {@code from}, where the last indexed record ends, to the end of the data file.
+     * Repairs the range from {@code from}, the end of the last indexed record, to the end of the data file.
      *
-     * @param size of the data file
-     * @return where the next record starts
+     * @param size the size of the data file
+     * @return the offset for the next record
      */
     public long run(long from, long size, long lastEpochNanos) throws IOException {
         if (size < from) {
@@ -74,7 +81,7 @@ public final class TailRepair implements RecordWalk.Visitor {
 
     @Override
     public void record(RecordWalk.Found found) throws IOException {
-        // Neither was acknowledged. Treated as a deletion, the record could remove an earlier content.
+        // Whichever it is, it was never acknowledged. Treating it as a deletion could remove earlier content.
         if (found.kind() == RecordWalk.Kind.DELETION_OR_EMPTY) return;
         if (!chunk.hasRemaining()) writeRows();
         IndexRow.encode(chunk, found.keyBits(), IndexEntry.of(found.offset(), switch (found.kind()) {
@@ -87,15 +94,15 @@ public final class TailRepair implements RecordWalk.Visitor {
 
     @Override
     public void damaged(RecordWalk.Found found) {
-        // The record was never acknowledged. If valid records follow, it stays as a gap, else it is cut off.
+        // The record was never acknowledged. It remains as a gap if valid records follow, and is truncated otherwise.
     }
 
     @Override
     public void gap(long from, long to) {
-        // As above.
+        // Handled the same way as a corrupt record.
     }
 
-    // The last record may have lost some of its padding, whose content has no meaning.
+    // The last record may have lost some of its padding, whose content is irrelevant.
     private void pad(long size, long end) throws IOException {
         if (end - size > RecordVersion.UNIT_BYTES) throw new IllegalStateException("more than just padding is missing at offset " + size);
         dat.write(ByteBuffer.allocate((int) (end - size)), size);
@@ -125,7 +132,7 @@ public final class TailRepair implements RecordWalk.Visitor {
         keptIn = kept;
     }
 
-    // Up to a limit, the files of earlier repairs at the same offset are kept too.
+    // Keep the files from earlier repairs at the same offset, up to a limit.
     private Path freeName(long from) throws IOException {
         Path name = files.cutTail(from);
         for (int i = 1; i < MAX_KEPT_PER_OFFSET && disk.exists(name); i++) {

@@ -19,9 +19,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Reads the records of a volume, live and dead, for tools that list or copy them. It changes nothing on the disk: if a
- * server would first have to repair the volume, it is refused. The volume must not be written meanwhile. Used by one
- * thread.
+ * Reads a volume's live and dead records, for tools that list or copy them. Never modifies the disk: a volume that a
+ * server would have to repair first is rejected. The volume must not be written to during the scan. Not thread-safe.
  */
 public final class VolumeScan implements AutoCloseable {
     private static final int BATCH_ROWS = 16 * 1024;
@@ -41,8 +40,8 @@ public final class VolumeScan implements AutoCloseable {
     /**
      * Opens a volume for reading and loads its index into memory.
      *
-     * @throws RefusedVolumeException if there is no such volume, if its format is not supported here, or if its index
-     *     file is missing or damaged; the message says what to do
+     * @throws VolumeRejectedException if the volume does not exist, its format is unsupported, or its index file is
+     *     missing or corrupt; the message includes a remedy
      */
     public static VolumeScan open(Disk disk, RandomGenerator random, VolumeFiles location) throws IOException {
         VolumeFiles files = location.located(disk);
@@ -63,7 +62,7 @@ public final class VolumeScan implements AutoCloseable {
         if (!disk.exists(idx)) throw new RefusedVolumeException(idx + " is missing; run weed fix to rebuild it from the data file");
     }
 
-    /** Returns the contradiction between the two files, if there is one. */
+    /** Rejects a corrupt index, and returns any conflict between the index and data files. */
     private static Optional<String> refuseDamaged(VolumeFiles files, ReadOnlyDat dat, LoadedIndex loaded) throws IOException {
         IndexReplay replay = loaded.replay();
         boolean lost = replay.rows() == 0 && dat.file().size() > dat.superblock().firstRecordAt();
@@ -79,7 +78,11 @@ public final class VolumeScan implements AutoCloseable {
     /** Called for each record. */
     @FunctionalInterface
     public interface Visitor {
-        /** @return false to end the walk */
+        /**
+         * Visits a record.
+         *
+         * @return false to stop the scan
+         */
         boolean record(ScannedRecord record) throws IOException;
     }
 
@@ -91,12 +94,12 @@ public final class VolumeScan implements AutoCloseable {
         return dat.version();
     }
 
-    /** Number of rows in the index file, which is the maximum number of steps of a walk. */
+    /** Returns the number of rows in the index file, an upper bound on the records visited. */
     public long rows() {
         return loaded.replay().rows();
     }
 
-    /** Problems of the volume that can make a walk incomplete, for people. */
+    /** Returns human-readable warnings about problems that may make a scan incomplete. */
     public List<String> warnings() throws IOException {
         List<String> warnings = new ArrayList<>();
         contradiction.ifPresent(warnings::add);
@@ -109,8 +112,8 @@ public final class VolumeScan implements AutoCloseable {
     }
 
     /**
-     * Visits all records that hold or held a needle, in the order of the index file, which is that of the data file
-     * unless a vacuum or a tool has sorted it. Markers of deletions are skipped.
+     * Visits all live and dead needle records in index file order, which is data file order unless a vacuum or tool has
+     * sorted it. Delete markers are skipped.
      */
     public void walk(Visitor visitor) throws IOException {
         boolean[] ended = {false};

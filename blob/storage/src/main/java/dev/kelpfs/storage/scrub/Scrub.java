@@ -11,14 +11,18 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Checks volumes for damage while they are in use, without blocking reads or writes. Records that are written during
- * the check are skipped. Any thread may call it; it blocks for long, on the disk.
+ * Checks live volumes for corruption without blocking reads or writes. Records written during the check are skipped.
+ * Thread-safe; calls block on disk I/O for a long time.
  */
 public final class Scrub {
     private final Ticker ticker;
     private final Sleeper sleeper;
 
-    /** @param sleeper sleeps when the byte rate exceeds its limit */
+    /**
+     * Creates a scrubber.
+     *
+     * @param sleeper used to enforce the rate limit
+     */
     public Scrub(Ticker ticker, Sleeper sleeper) {
         this.ticker = ticker;
         this.sleeper = sleeper;
@@ -27,9 +31,9 @@ public final class Scrub {
     /**
      * Checks one volume.
      *
-     * @param bytesPerSecond read limit; 0 for none
-     * @param cancelled called regularly; true ends the check
-     * @throws IOException if a file could not be read for another reason than damage
+     * @param bytesPerSecond the read rate limit; 0 for none
+     * @param cancelled polled to detect cancellation
+     * @throws IOException if a file could not be read for a reason other than corruption
      */
     public ScrubResult run(Volume volume, ScrubDepth depth, long bytesPerSecond, BooleanSupplier cancelled) throws IOException {
         Optional<PinnedFiles> found = volume.filesInUse();

@@ -4,6 +4,6 @@ package dev.kelpfs.storage.scrub;
 public enum ScrubDepth {
     /** The index file, and the lengths of both files. */
     INDEX,
-    /** Also every record that has an index row, and the bytes between them. */
+    /** Additionally, every indexed record and the bytes between records. */
     RECORDS
 }

@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One check of the files of one volume. Used once, by one thread. */
+/** A single check of one volume's files. Single use; not thread-safe. */
 final class ScrubPass {
     private static final int MAX_DETAILS = 100;
     private static final int MAX_KEYS = 10_000;
@@ -29,7 +29,7 @@ final class ScrubPass {
     private long problems;
     private long records;
 
-    /** The previous row in the order of the data file, and where its record ends. */
+    /** The previous row in data file order, and the end offset of its record. */
     private long previousKey;
     private long previousEnd;
 
@@ -57,7 +57,7 @@ final class ScrubPass {
         if (found.idx() != expected.idx()) {
             problem(files.files().idx() + " has " + found.idx() + " bytes, expected " + expected.idx());
         }
-        // The last record may miss some of its padding.
+        // The last record may be missing some of its padding.
         if (found.dat() > expected.dat() || found.dat() <= expected.dat() - RecordVersion.UNIT_BYTES) {
             problem(files.files().dat() + " has " + found.dat() + " bytes, expected " + expected.dat());
         }
@@ -66,7 +66,7 @@ final class ScrubPass {
         }
     }
 
-    /** Checks that the row is valid at all. */
+    /** Checks that the row is well-formed. */
     private void checkValid(long number, long keyBits, long entry) throws IOException {
         rate.acquire(IndexRow.BYTES);
         int bodyBytes = IndexEntry.bodyBytes(entry);
@@ -76,12 +76,12 @@ final class ScrubPass {
         }
     }
 
-    /** Checks that the record of the row does not overlap another one. */
+    /** Checks that the row's record does not overlap another. */
     private void checkOverlap(long keyBits, long entry) throws IOException {
         checkpoint.check();
         long offset = IndexEntry.offset(entry);
         int bodyBytes = IndexEntry.bodyBytes(entry);
-        // Offsets of deletions wrap around to 0 past the largest offset that a row can express.
+        // Deletion offsets wrap around to 0 beyond the largest offset that a row can represent.
         boolean unclear = bodyBytes == IndexEntry.DELETED_BODY_BYTES
                 && offset + IndexEntry.OFFSET_LIMIT_BYTES < files.expected().dat();
         if (unclear) return;

@@ -2,15 +2,15 @@ package dev.kelpfs.storage.scrub;
 
 import java.util.List;
 
-/** Outcomes of a scrub. */
+/** The result of a scrub. */
 public sealed interface ScrubResult {
     /**
      * The volume was checked.
      *
-     * @param files records of files that have an index row, live or dead
-     * @param problems how many were found; 0 if the volume is intact
-     * @param details the first of them, for people: file, offset, key
-     * @param damagedKeys live files whose records are damaged, at most 10,000
+     * @param files number of indexed file records, live or dead
+     * @param problems number of problems found; 0 if the volume is intact
+     * @param details descriptions of the first few problems, with file, offset and key
+     * @param corruptKeys keys of live files with corrupt records, at most 10,000
      */
     record Scrubbed(long files, long problems, List<String> details, List<Long> damagedKeys) implements ScrubResult {
         public Scrubbed {
@@ -22,6 +22,6 @@ public sealed interface ScrubResult {
     /** The scrub was cancelled. */
     record Cancelled() implements ScrubResult {}
 
-    /** The volume was unmounted before the scrub ended. */
+    /** The volume was unmounted before the scrub finished. */
     record Unmounted() implements ScrubResult {}
 }

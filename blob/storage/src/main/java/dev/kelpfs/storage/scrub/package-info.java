@@ -1,8 +1,8 @@
 /**
- * Scrub: checks that the files of a volume in use are what was written, and changes nothing. Start at
+ * Scrubbing: a read-only check that a live volume's files still contain what was written. Start at
  * {@link dev.kelpfs.storage.scrub.Scrub}.
  *
- * <p>Source: docs/protocol/disk-format.md, Scrub of a volume.
+ * <p>Source: docs/protocol/disk-format.md, Scrubbing a volume.
  */
 @NullMarked
 package dev.kelpfs.storage.scrub;

@@ -3,8 +3,8 @@ package dev.kelpfs.storage.throttle;
 import dev.kelpfs.core.Ticker;
 
 /**
- * Limits the bytes per second: each byte has a time at which it is due, and callers that are early wait. Unused time is
- * lost, except for a tenth of a second. Used by one thread.
+ * Limits throughput in bytes per second. Each byte has a due time, and callers that are ahead of schedule sleep. Unused
+ * time accrues as burst credit of at most a tenth of a second. Not thread-safe.
  */
 public final class ByteRateLimiter {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
@@ -17,7 +17,11 @@ public final class ByteRateLimiter {
     private final Checkpoint checkpoint;
     private long dueNanos;
 
-    /** @param bytesPerSecond 0 for no limit */
+    /**
+     * Creates a limiter.
+     *
+     * @param bytesPerSecond 0 for no limit
+     */
     public ByteRateLimiter(long bytesPerSecond, Ticker ticker, Sleeper sleeper, Checkpoint checkpoint) {
         this.bytesPerSecond = bytesPerSecond;
         this.ticker = ticker;
@@ -32,7 +36,7 @@ public final class ByteRateLimiter {
         void check() throws WorkCancelledException;
     }
 
-    /** Counts these bytes and waits until all bytes so far are due. */
+    /** Accounts for these bytes and sleeps until all bytes so far are due. */
     public void acquire(long bytes) throws WorkCancelledException {
         if (bytesPerSecond == 0) return;
         long now = ticker.nanos();

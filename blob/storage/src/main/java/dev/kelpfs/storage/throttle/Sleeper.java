@@ -2,13 +2,13 @@ package dev.kelpfs.storage.throttle;
 
 import java.util.concurrent.TimeUnit;
 
-/** Makes the calling thread wait. */
+/** Pauses the calling thread. */
 @FunctionalInterface
 public interface Sleeper {
-    /** Returns after this time. */
+    /** Sleeps for the given time. */
     void nanos(long nanos) throws InterruptedException;
 
-    /** A sleeper that puts the thread to sleep. */
+    /** Returns a sleeper backed by real time. */
     static Sleeper sleeping() {
         return TimeUnit.NANOSECONDS::sleep;
     }

@@ -2,7 +2,7 @@ package dev.kelpfs.storage.throttle;
 
 import java.io.IOException;
 
-/** The work was cancelled. */
+/** Thrown when background work is cancelled. */
 public final class WorkCancelledException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,4 @@
-/**
- * Limits the speed of background work, and cancels it. Start at {@link dev.kelpfs.storage.throttle.ByteRateLimiter}.
- */
+/** Rate limiting and cancellation for background work. Start at {@link dev.kelpfs.storage.throttle.ByteRateLimiter}. */
 @NullMarked
 package dev.kelpfs.storage.throttle;
 

@@ -1,13 +1,13 @@
 package dev.kelpfs.storage.vacuum;
 
-/** Outcomes of removing the files of a vacuum. */
+/** The result of removing a vacuum's files. */
 public sealed interface CleanupResult {
-    /** No files of a vacuum are left. */
+    /** No vacuum files remain. */
     record Clean() implements CleanupResult {}
 
     /**
-     * The files are in use: somebody else waits for the vacuum, a commit is under way, or one was interrupted after its marker was written;
-     * the next start finishes that.
+     * The files are in use: another caller is waiting for the vacuum, a commit is in progress, or a commit was
+     * interrupted after writing its marker and will be completed on the next start.
      */
     record Committing(String detail) implements CleanupResult {}
 }

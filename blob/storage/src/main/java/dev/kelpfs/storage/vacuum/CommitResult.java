@@ -1,13 +1,13 @@
 package dev.kelpfs.storage.vacuum;
 
-/** Outcomes of committing compacted files. The volume is unchanged in every case but {@link Committed}. */
+/** The result of committing compacted files. The volume is unchanged in every case except {@link Committed}. */
 public sealed interface CommitResult {
     /**
-     * The volume uses the new files, durably.
+     * The volume has durably switched to the new files.
      *
-     * @param wasReadOnly the volume took no writes before, and still takes none
+     * @param wasReadOnly whether the volume was read-only before, and therefore still is
      * @param datBytes length of the data file
-     * @param revision how often the volume was vacuumed, modulo 65,536
+     * @param revision the compaction revision, modulo 65,536
      */
     record Committed(boolean wasReadOnly, long datBytes, int revision) implements CommitResult {}
 
@@ -17,15 +17,15 @@ public sealed interface CommitResult {
     /** The volume is still being compacted, or another call is committing it. */
     record StillRunning() implements CommitResult {}
 
-    /** The volume has failed meanwhile; the compacted files are kept until the cleanup. */
+    /** The volume has failed since the compaction. The compacted files are kept until cleanup. */
     record Refused(String reason) implements CommitResult {}
 
-    /** New writes came faster than they could be copied; the compacted files are kept for another attempt. */
+    /** New writes arrived faster than they could be copied. The compacted files are kept for a retry. */
     record Outpaced(String detail) implements CommitResult {}
 
-    /** A needle that was written meanwhile cannot be read; the compacted files were removed. */
+    /** A needle written during the vacuum is unreadable. The compacted files were deleted. */
     record Unreadable(long keyBits, String detail) implements CommitResult {}
 
-    /** There was no space for what was written meanwhile; the compacted files were removed. */
+    /** There was no space for the data written during the vacuum. The compacted files were deleted. */
     record NoSpace(String detail) implements CommitResult {}
 }

@@ -1,20 +1,24 @@
 package dev.kelpfs.storage.vacuum;
 
-/** Called with the progress of a compaction, by its thread; must not block. */
+/** Receives the progress of a compaction. Called on the compacting thread; must not block. */
 @FunctionalInterface
 public interface CompactObserver {
-    /** @param sourceBytes total length of the records of the old data file read so far; called about once per MiB */
+    /**
+     * Reports progress, about once per MiB.
+     *
+     * @param sourceBytes total length of the records read from the old data file so far
+     */
     void processed(long sourceBytes);
 
     /**
-     * A live record cannot be read and is left out, or the index is followed although the data file contradicts it for
-     * this key. Both happen only if the options allow it.
+     * Called when an unreadable live record is dropped, or when the index is trusted for a key although the data file
+     * conflicts with it. Both happen only if the options allow it.
      *
-     * @param detail names file, offset and damage
+     * @param detail the file, the offset and the problem
      */
     default void dropped(long keyBits, String detail) {}
 
-    /** Called before every record; true cancels the compaction. */
+    /** Polled before every record; returning true cancels the compaction. */
     default boolean isCancelled() {
         return false;
     }

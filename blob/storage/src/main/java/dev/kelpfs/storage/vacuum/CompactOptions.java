@@ -1,16 +1,16 @@
 package dev.kelpfs.storage.vacuum;
 
 /**
- * How to compact a volume.
+ * Compaction options.
  *
- * @param preallocateBytes minimum space to reserve for the new data file; 0 for just what it needs
- * @param bytesPerSecond read limit, on average over a second; 0 for none
- * @param dropUnreadable leaves out live records that cannot be read, and those that the index does not lead to, instead
- *     of stopping, also in a volume that a check has found damaged; they are lost then
- * @param evenIfMarked also compacts a volume that was marked read-only
+ * @param preallocateBytes minimum space to preallocate for the new data file; 0 for only what it needs
+ * @param bytesPerSecond the read rate limit, averaged over a second; 0 for none
+ * @param dropUnreadable whether to drop unreadable and unindexed live records instead of failing, even in a volume
+ *     known to be corrupt; those records are lost
+ * @param evenIfMarked whether to compact a volume that was marked read-only
  */
 public record CompactOptions(long preallocateBytes, long bytesPerSecond, boolean dropUnreadable, boolean evenIfMarked) {
-    /** No preallocation, no limit, nothing dropped, no marked volumes. */
+    /** No preallocation, no rate limit, no dropped records and no read-only volumes. */
     public static final CompactOptions DEFAULT = new CompactOptions(0, 0, false, false);
 
     public CompactOptions {

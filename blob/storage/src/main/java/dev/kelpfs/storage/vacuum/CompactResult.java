@@ -1,39 +1,39 @@
 package dev.kelpfs.storage.vacuum;
 
 /**
- * Outcomes of compacting a volume. In every case the volume itself is unchanged, and in every case but
- * {@link Compacted} no new files are left.
+ * The result of compacting a volume. The volume itself is always unchanged, and new files remain only for
+ * {@link Compacted}.
  */
 public sealed interface CompactResult {
     /**
      * The new files are ready for {@link Vacuum#commit}.
      *
-     * @param copied needles in them
-     * @param expired needles left out because they have expired
-     * @param dropped needles left out because they cannot be read; only if the options allow it
+     * @param copied number of needles copied
+     * @param expired number of needles skipped because they expired
+     * @param dropped number of unreadable needles dropped, if the options allow it
      * @param datBytes length of the new data file
      */
     record Compacted(long copied, long expired, long dropped, long datBytes) implements CompactResult {}
 
-    /** The volume is being compacted or committed already; this call did nothing. */
+    /** The volume is already being compacted or committed; this call did nothing. */
     record AlreadyRunning() implements CompactResult {}
 
-    /** The state of the volume does not allow it; the reason is for people. */
+    /** The volume's state does not allow compaction. The reason is human-readable. */
     record Refused(String reason) implements CompactResult {}
 
-    /** The disk has too little space; the detail is for people. */
+    /** The disk does not have enough free space. The detail is human-readable. */
     record NoSpace(String detail) implements CompactResult {}
 
     /**
-     * A live record cannot be read, or a record that the index does not lead to is not dead. It is left unchanged, to
-     * be repaired from another copy or by a rebuild of the index.
+     * A live record is unreadable, or an unindexed record is not dead. It is left in place, to be repaired from another
+     * replica or by an index rebuild.
      *
-     * @param keyBits its key
-     * @param detail names file, offset, damage and what can be done
+     * @param keyBits the record's key
+     * @param detail the file, the offset, the problem and a remedy
      */
     record Unreadable(long keyBits, String detail) implements CompactResult {}
 
-    /** The observer or {@link Vacuum#cleanup} cancelled it. */
+    /** The compaction was cancelled by the observer or by {@link Vacuum#cleanup}. */
     record Cancelled() implements CompactResult {}
 
     /** The volume was unmounted before or during the compaction. */

@@ -14,10 +14,7 @@ import java.nio.ByteBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The two files that a vacuum writes, and the index of their content. Writes are buffered. Used by one thread at a
- * time.
- */
+/** The two files that a vacuum writes, and their in-memory index. Writes are buffered. Not thread-safe. */
 final class CompactedFiles {
     private static final Logger LOG = LoggerFactory.getLogger(CompactedFiles.class);
     private static final int MIN_DAT_PIECE_BYTES = 64 * 1024;
@@ -50,7 +47,7 @@ final class CompactedFiles {
      * Creates the files and writes the superblock.
      *
      * @param expectedBytes approximate length of the data file
-     * @param preallocateBytes minimum space to reserve for it
+     * @param preallocateBytes minimum space to preallocate for it
      * @throws dev.kelpfs.disk.DiskFullException if there is not enough space
      */
     static CompactedFiles create(VolumeRewrite rewrite, long expectedBytes, long preallocateBytes) throws IOException {
@@ -81,7 +78,7 @@ final class CompactedFiles {
         return index;
     }
 
-    /** The ends of the files, including buffered writes. */
+    /** Returns the end offsets of both files, including buffered writes. */
     VolumeRewrite.Ends ends() {
         return new VolumeRewrite.Ends(datEnd(), idxEnd());
     }
@@ -94,7 +91,7 @@ final class CompactedFiles {
         return idxWritten + idxPiece.position();
     }
 
-    /** Bytes of the data file that the next sync has to write. */
+    /** Returns the number of data file bytes written since the last sync. */
     long unsyncedBytes() {
         return datEnd() - datSynced;
     }
@@ -118,7 +115,7 @@ final class CompactedFiles {
         index.put(keyBits, entry);
     }
 
-    /** Ends the current record, which marks the deletion of a needle that is live in these files. */
+    /** Ends the current record, which is the delete marker for a needle that is live in these files. */
     void endDeletion(long keyBits) throws IOException {
         endRecord(keyBits, IndexEntry.of(recordStart, IndexEntry.DELETED_BODY_BYTES));
         index.delete(keyBits);
@@ -135,7 +132,7 @@ final class CompactedFiles {
         recordStart = end;
     }
 
-    /** Removes what was written of the current record. */
+    /** Discards the partially written current record. */
     void dropRecord() throws IOException {
         flushDat();
         if (dat.size() > recordStart) dat.truncate(recordStart);
@@ -161,7 +158,7 @@ final class CompactedFiles {
         idxPiece.clear();
     }
 
-    /** Makes the content of both files durable, but not their names. */
+    /** Syncs the contents of both files, but not their directory entries. */
     void sync() throws IOException {
         flush();
         dat.sync();
@@ -169,12 +166,12 @@ final class CompactedFiles {
         datSynced = datWritten;
     }
 
-    /** True if both files still exist under their names. */
+    /** Returns whether both files still exist under their temporary names. */
     boolean exist() {
         return disk.exists(files.compactedDat()) && disk.exists(files.compactedIdx());
     }
 
-    /** Reopens the files under the names of the volume, which they have now, so that messages show the right names. */
+    /** Reopens the files under their final names after the rename, so that error messages show the right paths. */
     void reopenAsVolume() {
         DiskFile[] before = {dat, idx};
         try {
@@ -192,12 +189,12 @@ final class CompactedFiles {
         }
     }
 
-    /** Marks files and index as owned by the volume from now on. */
+    /** Transfers ownership of the files and index to the volume. */
     void handOver() {
         handedOver = true;
     }
 
-    /** Closes the files, which stay on the disk, and frees the index, unless the volume owns them now. */
+    /** Closes the files without deleting them and frees the index, unless ownership has passed to the volume. */
     void close() throws IOException {
         if (handedOver) return;
         index.close();

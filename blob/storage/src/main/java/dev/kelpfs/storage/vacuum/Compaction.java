@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One vacuum of one volume, from compaction to commit or cleanup. Any thread may call any method. */
+/** One vacuum of one volume, from compaction through commit or cleanup. Thread-safe. */
 final class Compaction implements RewriteOwner {
-    /** Most bytes that are copied while the volume takes no writes. */
+    /** Maximum number of bytes copied while writes are blocked. */
     static final long LAST_ROUND_BYTES = 1 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);
-    /** Most bytes that are synced while the volume takes no writes. */
+    /** Maximum number of bytes synced while writes are blocked. */
     private static final long LAST_SYNC_BYTES = 8 << 20;
     private static final int MAX_ROUNDS = 500;
 
@@ -36,14 +36,13 @@ final class Compaction implements RewriteOwner {
     private final Ticker ticker;
     private final Sleeper sleeper;
 
-    /** Guarded by this. */
     @GuardedBy("this")
     private Phase phase = Phase.COMPACTING;
 
-    /** Set by any thread, never reset. */
+    /** May be set by any thread; never reset. */
     private volatile boolean stopRequested;
 
-    /** Used by the thread that set the current phase. */
+    /** Confined to the thread that set the current phase. */
     private @Nullable Work work;
 
     Compaction(CompactOptions options, CompactObserver observer, Ticker ticker, Sleeper sleeper) {
@@ -53,14 +52,14 @@ final class Compaction implements RewriteOwner {
         this.sleeper = sleeper;
     }
 
-    /** The objects that the compaction works with. */
+    /** The compaction's working state. */
     private static final class Work {
         final VolumeRewrite rewrite;
         final FileSwap swap;
         @Nullable CompactedFiles newFiles;
         @Nullable IncrementalCopy catchUp;
         @Nullable RemovedKeys removed;
-        /** True if the new files must keep their names, whatever happens. */
+        /** True if the new files must not be deleted under any circumstances. */
         boolean keepNames;
 
         Work(VolumeRewrite rewrite) {
@@ -69,7 +68,7 @@ final class Compaction implements RewriteOwner {
         }
     }
 
-    /** Compacts the volume. Call it once. */
+    /** Compacts the volume. Must be called only once. */
     CompactResult compact(VolumeRewrite rewrite) throws IOException {
         Work current = new Work(rewrite);
         work = current;
@@ -103,8 +102,8 @@ final class Compaction implements RewriteOwner {
                 start.datEnd());
         RecordCopier copier = new RecordCopier(source, newFiles);
         ByteRateLimiter rate = rate();
-        // A damaged volume takes no writes. There, rows that point past the end of the data count as live too, so
-        // that their loss is reported.
+        // A corrupt volume accepts no writes. Treat its rows that point past the end of the data as live too, so that
+        // their loss is reported.
         long liveEnd = rewrite.volume().readOnly().has(ReadOnlyCause.DAMAGED) ? Long.MAX_VALUE : start.datEnd();
         RemovedKeys removed = RemovedKeys.begin(rewrite);
         current.removed = removed;
@@ -120,7 +119,9 @@ final class Compaction implements RewriteOwner {
         return new CompactResult.Compacted(copy.copied(), copy.expired(), copy.dropped(), newFiles.ends().datEnd());
     }
 
-    /** What was deleted needs no room: a full disk is freed by deletions. */
+    /**
+     * Checks for enough free space. Only live data counts, so that deleting files and vacuuming can free a full disk.
+     */
     private Optional<String> lacksSpace(VolumeRewrite rewrite, LiveRecords.Sum live) throws IOException {
         DiskSpace space = rewrite.disk().space(rewrite.files().dataDirectory());
         long needed = Math.max(options.preallocateBytes(), live.bytes() + live.records() * IndexRow.BYTES);
@@ -184,8 +185,8 @@ final class Compaction implements RewriteOwner {
             Ends now = current.rewrite.ends();
             long gap = catchUp.gapBytes(now);
             if (gap > LAST_ROUND_BYTES) {
-                // If the limited rate does not reduce the gap enough, the copy would never catch up, so this round
-                // runs without a limit.
+                // If the throttled rate does not shrink the gap enough, the copy would never catch up, so run this
+                // round unthrottled.
                 catchUp.round(now, gap > gapBefore / 2 ? unlimited : limited);
                 gapBefore = gap;
             }
@@ -219,8 +220,9 @@ final class Compaction implements RewriteOwner {
     }
 
     /**
-     * Removes files that will not be committed; waits for a thread that is working on them. A compaction whose caller still waits for it
-     * goes on: the files are that caller's, who may be another master, or this server because its disk is full.
+     * Deletes files that will not be committed, waiting for any thread that is working on them. A compaction whose
+     * caller is still waiting continues, because the files belong to that caller, which may be another master or this
+     * server reacting to a full disk.
      */
     CleanupResult cleanUp() {
         Phase now;
@@ -236,7 +238,7 @@ final class Compaction implements RewriteOwner {
         return new CleanupResult.Clean();
     }
 
-    /** Removes files that an earlier compaction left. Call it once, instead of compacting. */
+    /** Deletes files left by an earlier compaction. Call once, instead of compacting. */
     CleanupResult removeOldFiles(VolumeRewrite rewrite) {
         Work current = new Work(rewrite);
         current.keepNames = rewrite.disk().exists(rewrite.files().compactionCommit());
@@ -246,12 +248,12 @@ final class Compaction implements RewriteOwner {
                 : new CleanupResult.Clean();
     }
 
-    /** Ends the compaction if it is waiting for its commit; returns false if it is working. */
+    /** Ends the compaction if it is awaiting its commit. Returns false if it is still working. */
     boolean endIfReady() {
         return endIfReady(false) || hasEnded();
     }
 
-    /** Ends the compaction but leaves its files, if it is waiting for its commit. */
+    /** Ends the compaction without deleting its files, if it is awaiting its commit. */
     boolean leave() {
         return endIfReady(true);
     }
@@ -290,7 +292,7 @@ final class Compaction implements RewriteOwner {
         if (interrupted) Thread.currentThread().interrupt();
     }
 
-    /** Returns false if the compaction was cancelled instead. */
+    /** Marks the compaction as ready, or returns false if it was cancelled. */
     private synchronized boolean markReady() {
         if (stopRequested) return false;
         phase = Phase.READY;

@@ -11,7 +11,7 @@ import dev.kelpfs.storage.throttle.ByteRateLimiter;
 import dev.kelpfs.storage.volume.VolumeRewrite;
 import java.io.IOException;
 
-/** Reads the new files back before they are used: checks every row and every record, and that none is missing. */
+/** Reads the new files back before they are used, verifying every row and record and that none is missing. */
 final class CompactionVerifier {
     private final VolumeRewrite rewrite;
     private final CompactedFiles copy;
@@ -29,11 +29,11 @@ final class CompactionVerifier {
     }
 
     /**
-     * Checks the copy, which must have been written out completely.
+     * Verifies the copy, which must have been fully written.
      *
-     * @param datEnd end of the old data file when the copy began
-     * @param leftOut number of live records that were left out on purpose
-     * @throws IOException if the copy is wrong
+     * @param datEnd the end of the old data file when the copy began
+     * @param skipped number of live records that were skipped intentionally
+     * @throws IOException if verification fails
      */
     void run(long datEnd, long leftOut) throws IOException {
         try {

@@ -10,14 +10,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The names of the files of a vacuum, and the order in which they change so that a crash at any point leaves the old files or
- * the new ones (docs/protocol/disk-format.md, Vacuum, Interrupted vacuum). The rules:
+ * Swaps in a vacuum's files, ordering the steps so that a crash at any point leaves either the old or the new files
+ * (docs/protocol/disk-format.md, Vacuum, Interrupted vacuum). The rules are:
  *
  * <ul>
- *   <li>the marker {@code .cpc} is created only when the new files, content and names, are durable;
+ *   <li>the {@code .cpc} marker is created only after the new files and their directory entries are durable;
  *   <li>nothing is renamed before the marker is durable;
- *   <li>the marker is removed only when the renames are durable, and new files are begun only when its removal is;
- *   <li>{@code .cpd} and {@code .cpx} are never removed while the marker may exist.
+ *   <li>the marker is deleted only after the renames are durable, and new files are created only after its deletion is
+ *       durable;
+ *   <li>{@code .cpd} and {@code .cpx} are never deleted while the marker may exist.
  * </ul>
  */
 final class FileSwap {
@@ -34,8 +35,8 @@ final class FileSwap {
     }
 
     /**
-     * Removes what an earlier vacuum of this volume left. A marker that still exists is of one whose files were all renamed: a volume
-     * with only some of them takes no vacuum before the next start.
+     * Deletes the leftovers of an earlier vacuum. Any remaining marker belongs to a vacuum whose renames all completed,
+     * because a partially swapped volume cannot be vacuumed until the next start.
      */
     void removeLeftovers() throws IOException {
         if (disk.exists(files.compactionCommit())) {
@@ -46,24 +47,24 @@ final class FileSwap {
         removeNewFiles();
     }
 
-    /** Removes the new files, which have no marker. */
+    /** Deletes the new files, which must not have a commit marker. */
     void removeNewFiles() throws IOException {
         disk.delete(files.compactedDat());
         disk.delete(files.compactedIdx());
     }
 
-    /** Makes the names in both directories durable. */
+    /** Syncs both directories. */
     void syncNames() throws IOException {
         disk.syncDirectory(files.dataDirectory());
         if (!files.indexDirectory().equals(files.dataDirectory())) disk.syncDirectory(files.indexDirectory());
     }
 
     /**
-     * Replaces the old files by the new ones, which must be durable. Call it under the write lock. Afterwards the
-     * volume uses the new files and owns them.
+     * Replaces the old files with the new ones, which must be durable. The caller must hold the write lock. Afterwards
+     * the volume uses and owns the new files.
      *
-     * @throws IncompleteSwapException if only some of the files were replaced; the volume takes no writes then
-     * @throws IOException if the disk failed and nothing has changed
+     * @throws IncompleteSwapException if only some files were replaced, in which case the volume becomes read-only
+     * @throws IOException on a disk error that left everything unchanged
      */
     void install(CompactedFiles newFiles) throws IOException {
         try {
@@ -74,7 +75,7 @@ final class FileSwap {
             removeMarker(failed);
             throw failed;
         }
-        // From here on this cannot be undone. The volume goes on with the new files, which are open, even if a rename fails.
+        // Point of no return: the volume continues with the already open new files, even if a rename fails.
         IOException failure = null;
         try {
             disk.syncDirectory(files.dataDirectory());
@@ -104,7 +105,7 @@ final class FileSwap {
         return new IncompleteSwapException(message, cause);
     }
 
-    /** Makes the new names durable and removes the marker and the caches that were derived from the old index. */
+    /** Makes the renames durable, then deletes the marker and the caches derived from the old index. */
     void finish() {
         try {
             syncNames();

@@ -2,7 +2,10 @@ package dev.kelpfs.storage.vacuum;
 
 import java.io.IOException;
 
-/** The disk failed while a volume's files were being replaced. They must stay as they are, for the next start. */
+/**
+ * Thrown when a disk error interrupts the replacement of a volume's files. They must be left untouched for the next
+ * start to recover.
+ */
 final class IncompleteSwapException extends IOException {
     private static final long serialVersionUID = 1L;
 

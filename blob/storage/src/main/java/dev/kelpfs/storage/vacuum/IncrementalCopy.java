@@ -9,10 +9,10 @@ import dev.kelpfs.storage.volume.VolumeRewrite.Ends;
 import java.io.IOException;
 
 /**
- * Copies to the new files what was stored and deleted in the old ones since the copy began, row by row of the old index
- * file. Each row is compared with the current index: if they differ, a later row of the same key exists, and this one
- * is skipped. So concurrent writes do no harm, nor does it matter that the first copy has seen some of them. Used by
- * one thread at a time; after an exception the new files are useless.
+ * Copies the writes and deletions made since the vacuum began to the new files, following the old index file row by
+ * row. Each row is compared with the current index; if they differ, a later row for the same key exists and this one is
+ * skipped. Concurrent writes are therefore harmless, as is any overlap with the initial copy. Not thread-safe. After an
+ * exception the new files are unusable.
  */
 final class IncrementalCopy {
     private final VolumeRewrite rewrite;
@@ -23,8 +23,10 @@ final class IncrementalCopy {
     private Ends done;
 
     /**
-     * @param removed gets the keys of files that were deleted meanwhile
-     * @param from ends of the old files when the copy began
+     * Creates the catch-up copy.
+     *
+     * @param removed collects the keys of files deleted during the vacuum
+     * @param from the end offsets of the old files when the copy began
      */
     IncrementalCopy(
             VolumeRewrite rewrite, RecordSource source, RecordCopier copier, CompactedFiles target, RemovedKeys removed, Ends from) {
@@ -36,15 +38,15 @@ final class IncrementalCopy {
         this.done = from;
     }
 
-    /** Bytes of the data file that have not been processed yet. */
+    /** Returns the number of data file bytes not yet processed. */
     long gapBytes(Ends now) {
         return now.datEnd() - done.datEnd();
     }
 
     /**
-     * Processes all rows up to these ends.
+     * Processes all rows up to the given end offsets.
      *
-     * @throws UnreadableRecordException if a live record is damaged
+     * @throws UnreadableRecordException if a live record is corrupt
      */
     void round(Ends to, ByteRateLimiter rate) throws IOException {
         source.limit(to.datEnd());

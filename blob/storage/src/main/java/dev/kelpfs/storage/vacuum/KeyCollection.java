@@ -3,7 +3,7 @@ package dev.kelpfs.storage.vacuum;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Different keys, up to a number. When there are more, it has none. For one thread at a time. */
+/** A bounded set of distinct keys that discards all of them if it overflows. Not thread-safe. */
 final class KeyCollection {
     private static final int SMALLEST = 64;
 
@@ -29,14 +29,14 @@ final class KeyCollection {
         keys[count++] = keyBits;
     }
 
-    /** Some keys are unknown, so the others are of no use. */
+    /** Discards all keys, because an incomplete set is useless. */
     void giveUp() {
         isIncomplete = true;
         keys = new long[0];
         count = 0;
     }
 
-    /** All keys in ascending order as signed numbers, each once; empty if some are unknown, or there are too many. */
+    /** Returns the distinct keys in ascending signed order, or empty if the set is incomplete or overflowed. */
     Optional<long[]> sorted() {
         removeRepeated();
         return isIncomplete || count > most ? Optional.empty() : Optional.of(Arrays.copyOf(keys, count));

@@ -15,10 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The first step of a vacuum: copies everything that was live at its start, in the order of the data file, and makes
- * sure that what it leaves out is dead. This keeps the times of the records ascending, and the last one the latest.
- * Records that are overwritten or deleted meanwhile may be copied or not; the later rounds correct that. Used by one
- * thread.
+ * The first phase of a vacuum: copies everything that was live at the start and verifies that everything it skips is
+ * dead. Copying in data file order keeps the record timestamps ascending, with the latest one last. Records overwritten
+ * or deleted concurrently may or may not be copied; the later rounds correct that. Not thread-safe.
  */
 final class LiveRecordCopy {
     private static final Logger LOG = LoggerFactory.getLogger(LiveRecordCopy.class);
@@ -39,10 +38,12 @@ final class LiveRecordCopy {
     private long reported;
 
     /**
-     * @param target index of the new files
-     * @param removed gets the keys of expired files
-     * @param start ends of the old files; the later rounds copy what is after them
-     * @param liveEnd records from here on do not count as live
+     * Creates the copy.
+     *
+     * @param target the index of the new files
+     * @param removed collects the keys of expired files
+     * @param start the end offsets of the old files; later rounds copy anything beyond them
+     * @param liveEnd records at or beyond this offset do not count as live
      */
     LiveRecordCopy(
             VolumeRewrite rewrite, RecordCopier copier, RewrittenIndex target, RemovedKeys removed, Ends start, long liveEnd,
@@ -60,15 +61,16 @@ final class LiveRecordCopy {
     /**
      * Copies the records.
      *
-     * @throws UnreadableRecordException if a record is damaged, or one that the index does not lead to is not dead; not
-     *     if such records are to be dropped
+     * @throws UnreadableRecordException if a record is corrupt or an unindexed record is not dead, unless such records
+     *     are to be dropped
      */
     void run(ByteRateLimiter rate, CompactObserver observer, ByteRateLimiter.Checkpoint checkpoint) throws IOException {
         long rows = start.idxEnd() / IndexRow.BYTES;
         try (DroppedRecordCheck audit = rewrite.checkDroppedRecords(start, rate::acquire)) {
             RowsByOffset.walk(rewrite.idx(), rows, (_, keyBits, entry) -> {
                 checkpoint.check();
-                // Checked only once: if the row stops being live later, a later row of its key makes its record dead.
+                // One check is enough: if the row stops being live afterwards, a later row for its key makes the record
+                // dead.
                 if (rewrite.index().find(keyBits) == entry && LiveRecords.counts(entry, liveEnd)) {
                     rewrite.reading(() -> {
                         if (LiveRecords.counts(entry, start.datEnd())) audit.addLive(entry);
@@ -91,8 +93,8 @@ final class LiveRecordCopy {
         observer.processed(processed);
     }
 
-    // The index may have an entry without a matching row: because the row contradicted its record when the volume was
-    // opened, or because it was damaged since.
+    // The index may have an entry with no matching row, because the row conflicted with its record when the volume was
+    // opened or has been corrupted since.
     private void copyWithoutRow(ByteRateLimiter rate, CompactObserver observer, ByteRateLimiter.Checkpoint checkpoint) throws IOException {
         if (LiveRecords.missing(rewrite.index(), target, liveEnd, rewrite.version()) <= skipped()) return;
         Set<Long> keys = new HashSet<>();
@@ -100,7 +102,7 @@ final class LiveRecordCopy {
             boolean copied = LiveRecords.isCopied(target, keyBits, entry, rewrite.version());
             if (LiveRecords.counts(entry, liveEnd) && !copied && !droppedKeys.contains(keyBits)) keys.add(keyBits);
         });
-        // The walk over the index counts the expired ones again.
+        // The pass over the index recounts the expired records.
         expired = 0;
         for (long keyBits : keys) {
             checkpoint.check();
@@ -150,7 +152,7 @@ final class LiveRecordCopy {
         return droppedKeys.size();
     }
 
-    /** Number of live needles that were left out on purpose. */
+    /** Returns the number of live needles that were skipped intentionally. */
     long skipped() {
         return expired + dropped();
     }

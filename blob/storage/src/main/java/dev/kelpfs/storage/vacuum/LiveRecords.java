@@ -6,21 +6,21 @@ import dev.kelpfs.storage.needle.RecordVersion;
 import dev.kelpfs.storage.volume.RewrittenIndex;
 
 /**
- * Counts the records that a vacuum has to copy. The index may change meanwhile; records that become dead during the
- * count may be included or not.
+ * Counts the records that a vacuum must copy. The index may change concurrently; records that die during the count may
+ * or may not be included.
  */
 final class LiveRecords {
     private LiveRecords() {}
 
-    /** Number and length of records. */
+    /** The number and total length of a set of records. */
     record Sum(long records, long bytes) {}
 
-    /** True for a live record that starts before {@code datEnd}. */
+    /** Returns whether the entry is a live record that starts before {@code datEnd}. */
     static boolean counts(long entry, long datEnd) {
         return IndexEntry.isLive(entry) && IndexEntry.offset(entry) < datEnd;
     }
 
-    /** Adds up the live records that start before {@code datEnd}. */
+    /** Sums the live records that start before {@code datEnd}. */
     static Sum sum(NeedleIndex index, long datEnd, RecordVersion version) {
         long[] sum = new long[2];
         index.forEach((_, entry) -> {
@@ -31,7 +31,7 @@ final class LiveRecords {
         return new Sum(sum[0], sum[1]);
     }
 
-    /** Number of live records that are not in a copy, see {@link #isCopied}. */
+    /** Returns the number of live records missing from a copy; see {@link #isCopied}. */
     static long missing(NeedleIndex index, RewrittenIndex copy, long datEnd, RecordVersion version) {
         long[] missing = new long[1];
         index.forEach((keyBits, entry) -> {
@@ -41,7 +41,7 @@ final class LiveRecords {
     }
 
     /**
-     * True if the copy has a record of the key with the same size. Its body length may have been corrected by the copy.
+     * Returns whether the copy has a record of the same size for the key. Copying may have corrected its body length.
      */
     static boolean isCopied(RewrittenIndex copy, long keyBits, long entry, RecordVersion version) {
         long copied = copy.find(keyBits);

@@ -16,8 +16,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies single records from the old data file to the new one. Header, body and time are copied byte for byte; the
- * checksum is verified and written in its plain form, and the padding is written anew. Used by one thread at a time.
+ * Copies individual records from the old data file to the new one. The header, body and timestamp are copied verbatim,
+ * the checksum is verified and written in plain form, and the padding is regenerated. Not thread-safe.
  */
 final class RecordCopier {
     private final RecordSource source;
@@ -30,7 +30,7 @@ final class RecordCopier {
         this.encoder = new RecordEncoder(source.version());
     }
 
-    /** Decides from its metadata whether a record is copied. */
+    /** Decides from a record's metadata whether to copy it. */
     @FunctionalInterface
     interface Choice {
         Choice ALL = _ -> true;
@@ -39,11 +39,11 @@ final class RecordCopier {
     }
 
     /**
-     * Copies the record of a live needle. If its row has another body length than the record, but the same record size,
-     * the length in the record counts if its checksum is valid, as for readers; the new row gets that length.
+     * Copies a live needle's record. If the row and the record have different body lengths but the same record size,
+     * the record's length is used provided its checksum is valid, as on reads, and the new row gets that length.
      *
-     * @return false if the choice excluded it
-     * @throws UnreadableRecordException if it is damaged; the new file is unchanged then
+     * @return false if the filter excluded it
+     * @throws UnreadableRecordException if it is corrupt, in which case the new file is unchanged
      */
     boolean copy(long keyBits, long entry, Choice choice) throws IOException {
         int bodyBytes = IndexEntry.bodyBytes(entry);
@@ -120,10 +120,10 @@ final class RecordCopier {
     }
 
     /**
-     * Copies the marker of a deletion; if it cannot be read, a new one is written.
+     * Copies a delete marker, or writes a new one if it is unreadable.
      *
-     * @param entry the row of the deletion
-     * @param nowEpochNanos time of a new marker
+     * @param entry the deletion's index entry
+     * @param nowEpochNanos the timestamp for a new marker
      */
     void copyDeletion(long keyBits, long entry, long nowEpochNanos) throws IOException {
         Cookie cookie = RecordEncoder.MARKER_COOKIE;
@@ -135,8 +135,7 @@ final class RecordCopier {
             checksum = marker.checksum();
             nanos = marker.appendEpochNanos();
         } catch (DamagedRecordException none) {
-            // Volumes whose data are in a remote tier have no markers, and a row cannot express the offset of a marker
-            // beyond 32 GiB.
+            // Volumes with data in a remote tier have no markers, and a row cannot address a marker beyond 32 GiB.
         }
         target.write(encoder.encodeMarker(keyBits, cookie, checksum, nanos));
         target.endDeletion(keyBits);

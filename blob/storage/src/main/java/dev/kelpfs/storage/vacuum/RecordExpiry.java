@@ -6,13 +6,13 @@ import dev.kelpfs.storage.needle.NeedleFlags;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 
 /**
- * Decides whether a vacuum may drop a record as expired. Only a record with a time to live and a modification time
- * expires, and never before readers stop to get it: the time counts from the later of modification and append, and the
- * longer of the record's own time to live and the volume's applies. So a record with its own time to live in a volume
- * without one is kept until it expires (SeaweedFS drops it at once), and a record with an old modification time is
- * not dropped early.
+ * Decides whether a vacuum may drop a record as expired. Only records with both a TTL and a modification time expire,
+ * and never while readers can still get them: the TTL runs from the later of the modification and append times, and the
+ * longer of the record's and the volume's TTL applies. A record with its own TTL in a volume without one is therefore
+ * kept until it expires (SeaweedFS drops it immediately), and a record with an old modification time is not dropped
+ * early.
  *
- * <p>Source: docs/protocol/disk-format.md, Time to live.
+ * <p>Source: docs/protocol/disk-format.md, TTL.
  */
 record RecordExpiry(Ttl volumeTtl, long nowEpochNanos) {
     private static final long SECONDS_PER_MINUTE = 60;

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** Reads records of a data file, with read-ahead in large pieces as long as they are adjacent. Used by one thread. */
+/** Reads records from a data file, with read-ahead as long as access is sequential. Not thread-safe. */
 final class RecordSource {
     private static final int MIN_WINDOW_BYTES = 64 * 1024;
     private static final int MAX_WINDOW_BYTES = 1 << 20;
@@ -21,7 +21,11 @@ final class RecordSource {
     private long windowEnd;
     private long limit;
 
-    /** @param end how far the file may be read; the bytes after it may still change */
+    /**
+     * Creates the reader.
+     *
+     * @param end the read limit; bytes beyond it may still change
+     */
     RecordSource(DiskFile file, Path path, RecordVersion version, long end) {
         this.file = file;
         this.path = path;
@@ -42,20 +46,20 @@ final class RecordSource {
         return version;
     }
 
-    /** Sets how far the file may be read from now on. */
+    /** Updates the read limit. */
     void limit(long end) {
         limit = end;
     }
 
-    /** True if the record is small enough for {@link #record}. */
+    /** Returns whether the record is small enough for {@link #record}. */
     boolean isSmall(int bodyBytes) {
         return version.recordBytes(bodyBytes) <= window.capacity();
     }
 
     /**
-     * Returns the bytes of a small record without its padding, valid until the next call.
+     * Returns a small record's bytes without padding, valid until the next call.
      *
-     * @throws DamagedRecordException if the file ends inside it
+     * @throws CorruptRecordException if the file ends inside the record
      */
     ByteBuffer record(long offset, int bodyBytes) throws IOException {
         int bytes = (int) version.recordBytes(bodyBytes) - version.paddingBytes(bodyBytes);
@@ -63,7 +67,7 @@ final class RecordSource {
         return window.slice((int) (offset - windowStart), bytes);
     }
 
-    /** A buffer for pieces of a large record; invalidates the result of {@link #record}. */
+    /** Returns a scratch buffer for copying a large record, invalidating the last result of {@link #record}. */
     ByteBuffer scratch() {
         windowStart = 0;
         windowEnd = 0;

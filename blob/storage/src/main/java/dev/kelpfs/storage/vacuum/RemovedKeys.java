@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects the keys of deleted and expired files that a vacuum removes, with those of earlier vacuums, for the {@link Tombstones} of the
- * volume. Files that are dropped because they are unreadable do not belong to them: another copy may still have them. Used by one thread
- * at a time.
+ * Collects the keys of the deleted and expired files that this and earlier vacuums removed, for the volume's
+ * {@link Tombstones}. Files dropped as unreadable are excluded, because another replica may still have them. Not
+ * thread-safe.
  */
 final class RemovedKeys {
     private static final Logger LOG = LoggerFactory.getLogger(RemovedKeys.class);
@@ -26,7 +26,7 @@ final class RemovedKeys {
         this.beganEpochNanos = rewrite.nowEpochNanos();
     }
 
-    /** Begins with the keys of earlier vacuums. */
+    /** Starts with the keys from earlier vacuums. */
     static RemovedKeys begin(VolumeRewrite rewrite) throws IOException {
         Optional<Tombstones> earlier =
                 Tombstones.read(rewrite.disk(), rewrite.files(), rewrite.dat(), rewrite.volume().numbers().revision());
@@ -49,10 +49,10 @@ final class RemovedKeys {
     }
 
     /**
-     * Writes the file of the volume, which uses the new files by now. If that fails, or the keys are incomplete, there is none: then nobody
-     * takes a missing file for a deleted one.
+     * Writes the tombstone file after the volume has switched to the new files. If that fails or the keys are
+     * incomplete, the volume has no tombstones, so a missing file is never mistaken for a deleted one.
      *
-     * @param datBytes length of the new data file when it was put in place
+     * @param datBytes length of the new data file when it was installed
      */
     void save(long datBytes) {
         try {

@@ -3,7 +3,7 @@ package dev.kelpfs.storage.vacuum;
 import dev.kelpfs.storage.needle.DamagedRecordException;
 import java.io.IOException;
 
-/** A record that should be copied is damaged, or its index row is. */
+/** Thrown when a record that should be copied, or its index row, is corrupt. */
 final class UnreadableRecordException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -14,7 +14,11 @@ final class UnreadableRecordException extends IOException {
         this.keyBits = keyBits;
     }
 
-    /** @param detail says what is wrong with the record and what can be done */
+    /**
+     * Creates the exception.
+     *
+     * @param detail the problem with the record and a remedy
+     */
     UnreadableRecordException(long keyBits, String detail) {
         super(detail);
         this.keyBits = keyBits;

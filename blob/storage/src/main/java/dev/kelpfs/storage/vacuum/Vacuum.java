@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Vacuum, in the steps that a master calls: {@link #garbageRatio check}, {@link #compact}, then {@link #commit} or
- * {@link #cleanup}. The volume keeps the state between the steps; unmounting it ends its vacuum. A volume has at most
- * one.
+ * Vacuums volumes in the steps that a master invokes: {@link #garbageRatio check}, {@link #compact}, then
+ * {@link #commit} or {@link #cleanup}. The volume holds the state between steps and has at most one vacuum at a time;
+ * unmounting it ends the vacuum.
  *
- * <p>Any thread may call any method. All but the check block for long, on the disk: call them on a platform thread, and
+ * <p>Thread-safe. All methods except the check block on disk I/O for a long time, so call them on a platform thread and
  * do not interrupt it.
  */
 public final class Vacuum {
@@ -36,22 +36,26 @@ public final class Vacuum {
     private final Ticker ticker;
     private final Sleeper sleeper;
 
-    /** @param sleeper sleeps when the byte rate exceeds its limit */
+    /**
+     * Creates the vacuum.
+     *
+     * @param sleeper used to enforce the rate limit
+     */
     public Vacuum(Ticker ticker, Sleeper sleeper) {
         this.ticker = ticker;
         this.sleeper = sleeper;
     }
 
-    /** Share of bytes that a vacuum would free, 0 to 1. */
+    /** Returns the fraction of bytes that a vacuum would reclaim, from 0 to 1. */
     public double garbageRatio(Volume volume) {
         return volume.numbers().garbageRatio();
     }
 
     /**
-     * Writes new files with the live needles, beside the old ones, which stay in use. Files of an earlier call that
-     * were never committed are removed first.
+     * Writes the live needles to new files next to the old ones, which remain in use. Uncommitted files from an earlier
+     * call are deleted first.
      *
-     * @throws IOException if the disk failed; the new files are removed then
+     * @throws IOException on a disk error, in which case the new files are deleted
      */
     public CompactResult compact(Volume volume, CompactOptions options, CompactObserver observer) throws IOException {
         Optional<String> refusal = refusalReason(volume, options);
@@ -79,7 +83,7 @@ public final class Vacuum {
         return readOnlyReason(volume, MARKED);
     }
 
-    /** The reason why the volume's files must not be changed any more, if there is one. */
+    /** Returns why the volume's files must no longer be modified, if applicable. */
     static Optional<String> damageReason(Volume volume, CompactOptions options) {
         return readOnlyReason(volume, options.dropUnreadable() ? BROKEN_EXCEPT_DAMAGED : BROKEN);
     }
@@ -100,28 +104,30 @@ public final class Vacuum {
     }
 
     /**
-     * Copies what was written since and replaces the old files by the new ones. Appends and deletions wait during the
-     * last MiB of it and a few syncs. Reads go on all the time; those of the old files finish there.
+     * Copies the writes made since the compaction and replaces the old files with the new ones. Appends and deletions
+     * are blocked only for the last MiB and a few syncs. Reads are never blocked; those in flight finish on the old
+     * files.
      *
-     * @throws IOException if the disk failed. The volume is unchanged, or it is read-only and says that the next start
-     *     decides; in both cases nothing that was acknowledged is lost
+     * @throws IOException on a disk error. The volume is then either unchanged or read-only until the next start
+     *     recovers it; no acknowledged data is lost either way
      */
     public CommitResult commit(Volume volume) throws IOException {
         return volume.rewriter().orElse(null) instanceof Compaction compaction ? compaction.commit() : NOTHING_COMPACTED;
     }
 
     /**
-     * Ends a vacuum whose new files wait for their commit, but keeps the files, durable and under their temporary
-     * names, for inspection. The volume continues with the old ones; its next vacuum or its next start removes the new
-     * ones.
+     * Ends a vacuum that is awaiting its commit, but keeps the synced files under their temporary names for inspection.
+     * The volume continues with the old files; its next vacuum or the next start deletes the new ones.
      *
-     * @return false if no compacted files wait
+     * @return false if there are no compacted files awaiting a commit
      */
     public boolean leave(Volume volume) {
         return volume.rewriter().orElse(null) instanceof Compaction compaction && compaction.leave();
     }
 
-    /** Removes files that will not be committed. A running compaction goes on unless its observer has cancelled it. */
+    /**
+     * Deletes files that will not be committed. A running compaction continues unless its observer has cancelled it.
+     */
     public CleanupResult cleanup(Volume volume) {
         for (int i = 0; i < CLAIMS; i++) {
             Compaction compaction = new Compaction(CompactOptions.DEFAULT, _ -> {}, ticker, sleeper);

@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Appends to a volume's two files and keeps their ends. An append writes the record and then its index row. If either
- * fails, the bytes that it wrote are cut off again; nothing else is ever cut off. Used only under the write lock.
+ * Appends to a volume's two files and tracks their end offsets. An append writes the record and then its index row. If
+ * either write fails, the bytes it wrote are truncated; nothing else is ever truncated. Used only under the write lock.
  */
 final class AppendLog {
     final FileGeneration generation;
@@ -18,7 +18,11 @@ final class AppendLog {
     private volatile long idxEnd;
     private long lastEpochNanos;
 
-    /** @param datEnd where the next record starts, a multiple of 8 */
+    /**
+     * Creates the log.
+     *
+     * @param datEnd the offset of the next record, a multiple of 8
+     */
     AppendLog(FileGeneration generation, long datEnd, long idxEnd, long lastEpochNanos) {
         if (datEnd % 8 != 0 || idxEnd % IndexRow.BYTES != 0) {
             throw new IllegalArgumentException("end offsets " + datEnd + " and " + idxEnd + " are not aligned");
@@ -30,31 +34,31 @@ final class AppendLog {
         this.lastEpochNanos = lastEpochNanos;
     }
 
-    /** Length of the data file; any thread may ask. */
+    /** Returns the length of the data file. May be called from any thread. */
     long datEnd() {
         return datEnd;
     }
 
-    /** Length of the index file; any thread may ask. */
+    /** Returns the length of the index file. May be called from any thread. */
     long idxEnd() {
         return idxEnd;
     }
 
-    /** The time for the next record: later than that of all records before it, even if the clock goes back. */
+    /** Returns the next record's timestamp, which is later than all previous ones even if the clock moves backwards. */
     long nextEpochNanos(long nowEpochNanos) {
         return Math.max(nowEpochNanos, lastEpochNanos + 1);
     }
 
-    /** The latest time of a record so far. */
+    /** Returns the latest record timestamp so far. */
     long lastEpochNanos() {
         return lastEpochNanos;
     }
 
     /**
-     * Appends a record at {@link #datEnd()} and its row.
+     * Appends a record at {@link #datEnd()}, followed by its index row.
      *
-     * @throws UntruncatableTailException if it failed and could not be undone
-     * @throws IOException if it failed and was undone
+     * @throws UntruncatableTailException if the append failed and could not be rolled back
+     * @throws IOException if the append failed and was rolled back
      */
     void append(ByteBuffer[] record, long recordBytes, long keyBits, long entry, long epochNanos) throws IOException {
         long datStart = datEnd;

@@ -10,8 +10,8 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends that wait for the write lock of one volume. One thread of the disk's pool at a time serves the queue, with a
- * batch of tasks each time it takes the lock, so that a busy volume never occupies the pool.
+ * A queue of appends waiting for one volume's write lock. At most one thread from the disk's pool drains the queue,
+ * running one batch per lock acquisition, so that a busy volume never monopolizes the pool.
  */
 final class AppendQueue {
     static final int LIMIT = 1024;
@@ -23,8 +23,7 @@ final class AppendQueue {
             try {
                 result.complete(work.run());
             } catch (Throwable failed) {
-                // Also catches OutOfMemoryError: the waiting caller must get the failure, and the next tasks must still
-                // run.
+                // Includes OutOfMemoryError: the waiting caller must see the failure, and later tasks must still run.
                 result.completeExceptionally(failed);
             }
         }
@@ -33,7 +32,7 @@ final class AppendQueue {
     private final WriteLock writeLock;
     private final Executor diskThreads;
 
-    // Written under this; any thread reads whether it is empty.
+    // Modified only while synchronized on this; any thread may check for emptiness.
     private final ArrayDeque<Task<?>> waiting = new ArrayDeque<>();
     private volatile boolean served;
 
@@ -43,10 +42,10 @@ final class AppendQueue {
     }
 
     /**
-     * Runs the work under the write lock, on a thread of the disk, and waits for it.
+     * Runs the work under the write lock on a disk thread and waits for it.
      *
-     * @return empty if the queue is full
-     * @throws IOException what the work throws
+     * @return the result, or empty if the queue is full
+     * @throws IOException if the work throws it
      */
     <T> Optional<T> call(DiskWork<T> work) throws IOException {
         Task<T> task = new Task<>(work, new CompletableFuture<>());
@@ -68,7 +67,7 @@ final class AppendQueue {
         }
     }
 
-    /** True if tasks are waiting; new ones should then queue too. */
+    /** Returns whether tasks are waiting, in which case new ones should queue behind them. */
     boolean isBusy() {
         return served;
     }
@@ -80,7 +79,8 @@ final class AppendQueue {
                 Task<?> task = next();
                 if (task == null) return;
                 task.run();
-                // Threads that wait for the lock itself (a vacuum, an unmount) go before the rest of the batch.
+                // Threads waiting directly for the lock (a vacuum or an unmount) take priority over the rest of the
+                // batch.
                 if (writeLock.hasWaiters()) break;
             }
         } finally {
@@ -95,7 +95,7 @@ final class AppendQueue {
         return task;
     }
 
-    // Schedules the next batch after the tasks of other volumes. If the pool accepts no more work, this thread does it.
+    // Schedule the next batch behind other volumes' tasks. If the pool rejects it, run it on this thread.
     private void schedule() {
         try {
             diskThreads.execute(this::serve);

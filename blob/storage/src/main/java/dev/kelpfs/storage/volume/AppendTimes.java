@@ -10,15 +10,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Finds the first row of an index file whose record was appended after a given time, by binary search over the times of
- * the records. The rows must be in the order of the times for that. A vacuum of SeaweedFS sorts them by key
- * instead, so the row from which on they are in order is determined once, by reading every record; the rows before it
- * are searched one by one.
+ * Finds the first index row whose record was appended after a given time, using a binary search over the record
+ * timestamps. This requires the rows to be in timestamp order. A SeaweedFS vacuum sorts them by key instead, so the
+ * start of the ordered suffix is determined once by reading every record, and earlier rows are searched linearly.
  *
  * <p>Source: docs/protocol/disk-format.md, Searching by append time.
  */
 final class AppendTimes {
-    /** The row from which on the times ascend, and the latest time before it. */
+    /** The first row of the suffix with ascending timestamps, and the latest timestamp before it. */
     record Order(long fromRow, long latestBefore) {
         static final Order EVERYWHERE = new Order(0, 0);
     }
@@ -27,27 +26,31 @@ final class AppendTimes {
     private final long rows;
     private final ByteBuffer scratch = ByteBuffer.allocate(IndexRow.BYTES);
 
-    /** @param rows how many rows to search; all of them are written */
+    /**
+     * Creates a search.
+     *
+     * @param rows the number of rows to search, all of which must have been written
+     */
     AppendTimes(FileGeneration generation, long rows) {
         this.generation = generation;
         this.rows = rows;
     }
 
     /**
-     * Returns an upper bound for the append times of all records of an opened volume. It is the time of the record that
-     * ends last; if SeaweedFS has sorted the records by key, it is at most the time when their file was written.
+     * Returns an upper bound on the append times of all records in an opened volume. This is the last record's
+     * timestamp or, if SeaweedFS has sorted the records by key, at most the file's modification time.
      *
-     * @param lastEpochNanos time of the record that ends last
+     * @param lastEpochNanos the timestamp of the record that ends last
      * @param modifiedEpochSeconds when the data file was last written
      */
     static long latest(FileGeneration generation, long lastEpochNanos, long modifiedEpochSeconds) {
         boolean overflows = modifiedEpochSeconds >= Long.MAX_VALUE / EpochNanos.PER_SECOND - 1;
         if (generation.revision == 0 || overflows) return lastEpochNanos;
-        // The end of that second.
+        // Round up to the end of that second.
         return Math.max(lastEpochNanos, (modifiedEpochSeconds + 1) * EpochNanos.PER_SECOND - 1);
     }
 
-    /** Returns the first row whose record is later than this time; the number of rows if there is none. */
+    /** Returns the first row whose record is later than the given time, or the row count if there is none. */
     long firstAfter(long epochNanos) throws IOException {
         Order order = order();
         if (epochNanos < order.latestBefore()) return firstAfter(epochNanos, order.fromRow());
@@ -55,7 +58,7 @@ final class AppendTimes {
         long high = rows;
         while (low < high) {
             long middle = low + (high - low) / 2;
-            // Rows without a record have no time, so the next row with a record is used.
+            // Rows without a record have no timestamp, so use the next row that has one.
             long probe = nextWithRecord(middle, high);
             if (probe < high && time(probe) <= epochNanos) low = probe + 1;
             else high = middle;
@@ -63,7 +66,7 @@ final class AppendTimes {
         return nextWithRecord(low, rows);
     }
 
-    /** The time of the last record that has a row; 0 if there is none. */
+    /** Returns the timestamp of the last indexed record, or 0 if there is none. */
     long last() throws IOException {
         for (long row = rows - 1; row >= 0; row--) {
             if (IndexEntry.offset(entry(row)) != 0) return time(row);
@@ -72,7 +75,7 @@ final class AppendTimes {
     }
 
     /**
-     * Returns the smallest offset of the records of the rows from {@code first} on; {@code none} if they have no
+     * Returns the smallest record offset among the rows starting at {@code first}, or {@code none} if they have no
      * records.
      */
     long startOf(long first, long none) throws IOException {
@@ -130,7 +133,7 @@ final class AppendTimes {
         return timeAt(generation, entry);
     }
 
-    /** When the record of an entry was appended, in nanoseconds since the epoch; for volumes of version 3. */
+    /** Returns an entry's append time in nanoseconds since the epoch. Requires a version 3 volume. */
     static long timeAt(FileGeneration generation, long entry) throws IOException {
         long offset = IndexEntry.offset(entry);
         int bodyBytes = Math.max(0, IndexEntry.bodyBytes(entry));

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The part of a volume's data file from one record to the end that the file had at one moment. The files stay open
- * until this is closed, also if the volume is vacuumed or unmounted meanwhile. Used by one thread at a time.
+ * The range of a volume's data file from a given record to the end of the file at one point in time. The files stay
+ * open until this is closed, even if the volume is vacuumed or unmounted. Not thread-safe.
  */
 public final class AppendedRecords implements AutoCloseable {
     private final Volume volume;
@@ -31,10 +31,10 @@ public final class AppendedRecords implements AutoCloseable {
     }
 
     /**
-     * Finds the part that begins with the first record appended after a given time.
+     * Finds the range that starts with the first record appended after the given time.
      *
-     * @param generation acquired for it; released if this fails
-     * @param rows number of rows; all their records end before {@code end}
+     * @param generation already acquired by the caller; released on failure
+     * @param rows the number of rows, all of whose records end before {@code end}
      */
     static AppendedRecords after(long epochNanos, Volume volume, FileGeneration generation, long rows, long end) throws IOException {
         boolean completed = false;
@@ -50,11 +50,11 @@ public final class AppendedRecords implements AutoCloseable {
     }
 
     /**
-     * A record, in the order of the rows.
+     * An appended record, delivered in row order.
      *
-     * @param offset where it starts in the data file
-     * @param bodyBytes length of its body; 0 for an empty file and for a deletion
-     * @param deletion it marks the deletion of the key
+     * @param offset its start offset in the data file
+     * @param bodyBytes its body length; 0 for an empty file or a deletion
+     * @param deletion whether it is a delete marker
      */
     public record Appended(NeedleKey key, long offset, int bodyBytes, boolean deletion) {}
 
@@ -64,32 +64,32 @@ public final class AppendedRecords implements AutoCloseable {
         void record(Appended record) throws IOException;
     }
 
-    /** Version of the records. */
+    /** Returns the record version. */
     public RecordVersion version() {
         return generation.version;
     }
 
-    /** How often the volume had been vacuumed; offsets are valid for this revision only. */
+    /** Returns the volume's compaction revision. Offsets are valid only for this revision. */
     public int revision() {
         return generation.revision;
     }
 
-    /** Offset of the first record; {@link #end} if there is none. */
+    /** Returns the offset of the first record, or {@link #end} if there is none. */
     public long from() {
         return from;
     }
 
-    /** Where the data file ended. */
+    /** Returns the end offset of the range. */
     public long end() {
         return end;
     }
 
-    /** Length of the whole record in the data file. */
+    /** Returns the record's total length in the data file. */
     public long recordBytes(Appended record) {
         return generation.version.recordBytes(record.bodyBytes());
     }
 
-    /** Visits the records that have index rows, in the order of the rows; deletions without a record are skipped. */
+    /** Visits the indexed records in row order, skipping deletions that have no record. */
     public void forEach(Visitor visitor) throws IOException {
         IndexFile.walk(generation.idx, firstRow, endRow, (_, keyBits, entry) -> {
             if (IndexEntry.offset(entry) == 0) return;
@@ -100,11 +100,11 @@ public final class AppendedRecords implements AutoCloseable {
     }
 
     /**
-     * Reads bytes of this part as stored in the file; may block.
+     * Reads raw bytes from this range; may block.
      *
-     * @param offset in the data file, from {@link #from} on
-     * @return bytes read, at least 1
-     * @throws DamagedRecordException if the file ends there
+     * @param offset the data file offset, at or after {@link #from}
+     * @return the number of bytes read, at least 1
+     * @throws CorruptRecordException on a premature end of file
      */
     public int read(ByteBuffer target, long offset) throws IOException {
         if (offset < from || offset + target.remaining() > end) {

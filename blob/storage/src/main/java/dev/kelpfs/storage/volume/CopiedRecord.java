@@ -13,16 +13,21 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A record that one copy of a volume has appended, to be applied to another copy: a stored file or a deletion. Both may
- * have no body; then a mark in the padding identifies a file (docs/protocol/disk-format.md, Needle record), and a
- * record of SeaweedFS, which marks neither, counts as a deletion.
+ * A record appended by one replica, to be applied to another: either a stored file or a deletion. Both can be bodiless,
+ * in which case a mark in the padding identifies a file (docs/protocol/disk-format.md, Needle record). SeaweedFS marks
+ * neither, so its bodiless records are treated as deletions.
  */
 public final class CopiedRecord {
     private final ByteBuffer bytes;
     private final RecordVersion version;
     private final Path source;
 
-    /** @param bytes the whole record; @param source where it comes from, for messages */
+    /**
+     * Wraps a record.
+     *
+     * @param bytes the complete record
+     * @param source its origin, used in error messages
+     */
     public CopiedRecord(ByteBuffer bytes, RecordVersion version, Path source) {
         this.bytes = bytes;
         this.version = version;
@@ -30,19 +35,19 @@ public final class CopiedRecord {
     }
 
     /**
-     * Marks a record without body as a file, before it is sent.
+     * Marks a bodiless record as a file before it is sent.
      *
-     * @param end a buffer whose last bytes are the padding of the record
+     * @param end a buffer that ends with the record's padding
      */
     public static void markAsFile(ByteBuffer end) {
         end.putInt(end.limit() - Integer.BYTES, RecordEncoder.LIVE_EMPTY_MARK);
     }
 
     /**
-     * Applies the change to another copy of the volume. Idempotent.
+     * Applies the change to another replica. Idempotent.
      *
-     * @throws DamagedRecordException if the record is damaged
-     * @throws IOException if the volume refuses the change, or the disk failed
+     * @throws CorruptRecordException if the record is corrupt
+     * @throws IOException if the volume rejects the change, or on a disk error
      */
     public void applyTo(Volume copy) throws IOException {
         if (bytes.remaining() < version.recordBytes(0) - version.paddingBytes(0)) {

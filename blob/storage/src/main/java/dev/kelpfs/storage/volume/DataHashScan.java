@@ -10,8 +10,8 @@ import java.io.IOException;
 import java.util.function.IntPredicate;
 
 /**
- * Reads the checksums of the files of a volume: a few bytes of each record. The volume is read and written meanwhile. Used once, by one
- * thread.
+ * Reads the checksums of a volume's files, a few bytes per record, while the volume continues to serve reads and
+ * writes. Single use; not thread-safe.
  */
 public final class DataHashScan {
     private static final int BATCH_ROWS = 1024;
@@ -35,18 +35,18 @@ public final class DataHashScan {
         this.record = new PriorRecord(generation);
     }
 
-    /** Receives the checksum of a live file, as stored in its record. */
+    /** Receives a live file's checksum as stored in its record. */
     @FunctionalInterface
     public interface Visitor {
         void visit(long keyBits, long entry, int checksum) throws IOException;
     }
 
     /**
-     * Completes the data hash of the volume's digest.
+     * Completes the data hash in the volume's digest.
      *
-     * @param rate limits the reads, and ends the scan
-     * @return false if the volume was vacuumed or unmounted meanwhile; try again
-     * @throws IOException if a record is damaged, or the disk failed
+     * @param rate throttles the reads and can cancel the scan
+     * @return false if the volume was vacuumed or unmounted during the scan, in which case the caller should retry
+     * @throws IOException if a record is corrupt, or on a disk error
      */
     public static boolean complete(Volume volume, ByteRateLimiter rate) throws IOException {
         if (volume.digest().dataHash().isPresent()) return true;
@@ -60,9 +60,9 @@ public final class DataHashScan {
     }
 
     /**
-     * Visits the live files of some groups in the order of their records; none if the volume is not mounted.
+     * Visits the live files of the selected groups in record order. Does nothing if the volume is not mounted.
      *
-     * @param isWanted whether a group is visited; see {@link VolumeDigest#group}
+     * @param isWanted selects the groups; see {@link VolumeDigest#group}
      */
     public static void visit(Volume volume, IntPredicate isWanted, ByteRateLimiter rate, Visitor visitor) throws IOException {
         FileGeneration generation = volume.acquire();
@@ -93,7 +93,7 @@ public final class DataHashScan {
         long done = -1;
         while (true) {
             AppendLog log = volume.log();
-            // Reads the end of the index first, so that the records of all counted rows are written.
+            // Read the end of the index first, so that the records of all counted rows are fully written.
             long rows = log.idxEnd() / IndexRow.BYTES;
             if (log.generation != generation) return false;
             if (done >= 0 && rows - done <= BATCH_ROWS) break;
@@ -125,11 +125,14 @@ public final class DataHashScan {
         if (count == BATCH_ROWS) volume.withWriteLock(this::count);
     }
 
-    /** Counts the files of the batch that are still there. Runs under the write lock, so that none is overwritten meanwhile. */
+    /**
+     * Adds the batch's files that are still live to the hashes. Runs under the write lock to exclude concurrent
+     * overwrites.
+     */
     private boolean count() {
         boolean isCurrent = volume.writer().dataHashes() == hashes;
         for (int i = 0; isCurrent && i < count; i++) {
-            // Another scan may have counted the file meanwhile.
+            // A concurrent scan may have counted the file already.
             boolean isCounted = IndexEntry.offset(entries[i]) < hashes.end();
             if (!isCounted && isLive(generation, keys[i], entries[i])) hashes.found(keys[i], entries[i], checksums[i]);
         }

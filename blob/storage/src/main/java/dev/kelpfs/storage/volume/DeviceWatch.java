@@ -2,18 +2,18 @@ package dev.kelpfs.storage.volume;
 
 import java.io.IOException;
 
-/** Is notified of successes and failures of the device under a file, so that the volume can react. Safe for all threads. */
+/** A listener for I/O successes and failures on a file's device, so that the volume can react. Thread-safe. */
 public interface DeviceWatch {
-    /** Does nothing; for files that can be read from another place if their device fails. */
+    /** A no-op listener for files that can be read from elsewhere if their device fails. */
     DeviceWatch NONE = new DeviceWatch() {
         @Override
         public void deviceWorked() {
-            // Successes need no reaction.
+            // Nothing to do.
         }
 
         @Override
         public void deviceFailed() {
-            // The reader uses another source.
+            // The reader falls back to another source.
         }
     };
 
@@ -21,7 +21,7 @@ public interface DeviceWatch {
 
     void deviceFailed();
 
-    /** Runs the work and reports whether the device failed. */
+    /** Runs the work and reports any device failure. */
     default <T> T guarded(DiskWork<T> work) throws IOException {
         return work.run();
     }

@@ -2,7 +2,7 @@ package dev.kelpfs.storage.volume;
 
 import java.io.IOException;
 
-/** Work on a volume's files. */
+/** An operation on a volume's files. */
 @FunctionalInterface
 public interface DiskWork<T> {
     T run() throws IOException;

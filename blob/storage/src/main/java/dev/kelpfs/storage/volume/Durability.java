@@ -1,11 +1,12 @@
 package dev.kelpfs.storage.volume;
 
-/** What an acknowledged append survives. */
+/** The kinds of failure that an acknowledged append survives. */
 public enum Durability {
-    /** The death of the process. */
+    /** Survives a process crash. */
     PROCESS_DEATH,
     /**
-     * Also a power loss: the volume's data file is synced before the response, with one sync for all waiting appends.
+     * Also survives a power loss. The volume's data file is synced before the response, with one sync shared by all
+     * waiting appends.
      */
     POWER_LOSS
 }

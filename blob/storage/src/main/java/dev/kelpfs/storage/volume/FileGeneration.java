@@ -13,10 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The open files and the index that belong together. A reader acquires the generation before it looks up a key and
- * releases it when the bytes are copied or sent. Unmounting, deleting and vacuum replace it, and the last one to
- * release it closes the files. So a descriptor is never closed, and its number never reused for another file, while a
- * reader uses it.
+ * A reference-counted set of open files and their index. A reader acquires the generation before looking up a key and
+ * releases it once the bytes are copied or sent. Unmount, delete and vacuum replace the generation, and the last
+ * release closes the files. A descriptor is therefore never closed or reused while a reader is using it.
  */
 final class FileGeneration implements RecordFile {
     private static final Logger LOG = LoggerFactory.getLogger(FileGeneration.class);
@@ -26,18 +25,22 @@ final class FileGeneration implements RecordFile {
     final Path datPath;
     final NeedleIndex index;
     final RecordVersion version;
-    /** Increases by one with each vacuum. */
+    /** Incremented by each vacuum. */
     final int revision;
 
     private final Executor diskThreads;
 
-    /** The order of the rows of the index file; null until it was determined. */
+    /** The timestamp order of the index rows; null until determined. */
     private volatile AppendTimes.@Nullable Order order;
 
-    /** Number of readers, plus one while it is the volume's current generation; 0 if closed. */
+    /** Number of readers, plus one while this is the volume's current generation; 0 once closed. */
     private final AtomicInteger holders = new AtomicInteger(1);
 
-    /** @param diskThreads close the files if the last reader must not wait for that */
+    /**
+     * Creates a generation.
+     *
+     * @param diskThreads used to close the files when the last reader must not block
+     */
     FileGeneration(
             DiskFile dat, DiskFile idx, Path datPath, NeedleIndex index, RecordVersion version, int revision, Executor diskThreads) {
         this.dat = dat;
@@ -77,7 +80,7 @@ final class FileGeneration implements RecordFile {
         order = found;
     }
 
-    /** Returns false if it is closed already. */
+    /** Acquires a reference, or returns false if the generation is already closed. */
     boolean acquire() {
         int now = holders.get();
         while (now > 0) {
@@ -89,8 +92,8 @@ final class FileGeneration implements RecordFile {
     }
 
     /**
-     * Never waits for the disk. The last reader of a file that a vacuum has replaced has the disk's threads close it: the kernel frees the
-     * space of the file then, which takes a second for a large one.
+     * Releases a reference without waiting for the disk. The last reader delegates the close to a disk thread, because
+     * closing a file that a vacuum replaced makes the kernel free its space, which takes a second for a large file.
      */
     @Override
     public void release() {
@@ -102,12 +105,12 @@ final class FileGeneration implements RecordFile {
         }
     }
 
-    /** The same for callers that may wait: if nobody else holds the files, they are closed afterwards. */
+    /** Like {@link #release}, but closes the files on the calling thread if this was the last reference. */
     void releaseAndClose() {
         if (leave()) close();
     }
 
-    /** Returns true if nobody holds the files any more. */
+    /** Decrements the reference count and returns whether it reached zero. */
     private boolean leave() {
         int left = holders.decrementAndGet();
         if (left < 0) throw new IllegalStateException("generation of " + datPath + " was released more times than it was acquired");

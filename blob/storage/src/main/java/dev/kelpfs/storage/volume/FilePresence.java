@@ -5,15 +5,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that the data file of a volume was removed from its directory, or replaced by another one, while it is open. What is
- * written then is lost when the process ends. Safe for all threads.
+ * Detects that a volume's open data file has been unlinked or replaced. Anything written after that would be lost when
+ * the process exits. Thread-safe.
  */
 final class FilePresence {
     private @Nullable FileGeneration checked;
     private Object identity = "";
     private boolean differed;
 
-    /** @return for people; empty if the path names the open file */
+    /**
+     * Checks the data file.
+     *
+     * @return a description of the problem, or empty if the path still refers to the open file
+     */
     synchronized Optional<String> problem(Disk disk, FileGeneration generation) {
         Optional<Object> found = disk.identity(generation.datPath);
         if (found.isEmpty()) {
@@ -26,7 +30,7 @@ final class FilePresence {
             return Optional.empty();
         }
         boolean differs = !found.get().equals(identity);
-        // A vacuum renames its file shortly before the generation changes.
+        // Require two consecutive mismatches, because a vacuum renames its file shortly before the generation changes.
         boolean isReplaced = differs && differed;
         differed = differs;
         return isReplaced ? Optional.of(generation.datPath + " was replaced while in use; restart the server to use the new file")

@@ -1,8 +1,8 @@
 package dev.kelpfs.storage.volume;
 
-/** Outcomes of looking up a key. */
+/** The result of a key lookup. */
 public sealed interface FindResult {
-    /** There is a record, not yet read. Close it when its bytes are copied or sent. */
+    /** The record exists but has not been read yet. Close it once its bytes are copied or sent. */
     record Hit(FoundNeedle needle) implements FindResult, AutoCloseable {
         @Override
         public void close() {
@@ -10,7 +10,7 @@ public sealed interface FindResult {
         }
     }
 
-    /** The volume never had the key, or its deletion was vacuumed away. */
+    /** The volume never had the key, or a vacuum has removed its deletion. */
     record Missing() implements FindResult {
         static final Missing ANSWER = new Missing();
     }
@@ -20,7 +20,7 @@ public sealed interface FindResult {
         static final Deleted ANSWER = new Deleted();
     }
 
-    /** The volume was unmounted meanwhile. */
+    /** The volume was unmounted concurrently. */
     record Unmounted() implements FindResult {
         static final Unmounted ANSWER = new Unmounted();
     }

@@ -15,23 +15,26 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 
 /**
- * A needle that was found in the index. It keeps the volume's files open until it is closed. Used by one thread at a
- * time.
+ * A needle found in the index. Keeps the volume's files open until it is closed. Not thread-safe.
  *
- * <p>To read small records: pass a buffer of {@link #recordBytes()} to {@link #readNow}; if that returns false, call
- * {@link #read} on a thread that may block; then {@link #parse}. For large ones: {@link #readMetadata}, then
- * {@link #readData} piece by piece.
+ * <p>To read a small record, pass a buffer of {@link #recordBytes()} to {@link #readNow}; if that returns false, call
+ * {@link #read} on a thread that may block; then call {@link #parse}. For a large record, call {@link #readMetadata},
+ * then {@link #readData} repeatedly.
  */
 public final class FoundNeedle implements AutoCloseable {
     private final DeviceWatch device;
     private final RecordFile file;
     private final long keyBits;
     private final long offset;
-    /** The length in the index, until the record itself has shown another one. */
+    /** The length from the index, until the record itself shows a different one. */
     private int bodyBytes;
     private boolean closed;
 
-    /** @param entry offset and body length, as {@link IndexEntry} packs them */
+    /**
+     * Creates a handle.
+     *
+     * @param entry the offset and body length, packed as in {@link IndexEntry}
+     */
     public FoundNeedle(DeviceWatch device, RecordFile file, long keyBits, long entry) {
         this.device = device;
         this.file = file;
@@ -40,32 +43,32 @@ public final class FoundNeedle implements AutoCloseable {
         this.bodyBytes = Math.abs(IndexEntry.bodyBytes(entry));
     }
 
-    /** Length of the whole record. */
+    /** Returns the total length of the record. */
     public long recordBytes() {
         return file.version().recordBytes(bodyBytes);
     }
 
-    /** Length of its body: data, metadata and their lengths. */
+    /** Returns the body length, which includes the data, the metadata and their length fields. */
     public int bodyBytes() {
         return bodyBytes;
     }
 
-    /** True if there is no data. Such a record has only key and cookie, and need not be read. */
+    /** Returns whether the record has no data. Such a record has only a key and a cookie and need not be read. */
     public boolean isEmpty() {
         return bodyBytes == 0;
     }
 
-    /** How often the volume had been vacuumed when the needle was found. */
+    /** Returns the volume's compaction revision at the time of the lookup. */
     public int revision() {
         return file.revision();
     }
 
     /**
-     * Reads as much of the record as is in memory, from the buffer's position on, without waiting for the disk. The
-     * position is the number of bytes of the record read so far.
+     * Reads as much of the record as is in memory without waiting for the disk. The buffer's position tracks how many
+     * bytes of the record have been read.
      *
-     * @param target a direct buffer that starts at position 0 and has room for the record
-     * @return true if the record is complete; false if {@link #read} has to read the rest
+     * @param target a direct buffer, initially at position 0, that is large enough for the record
+     * @return true if the record is complete; false if {@link #read} must read the rest
      */
     public boolean readNow(ByteBuffer target) throws IOException {
         checkRoom(target);
@@ -86,7 +89,7 @@ public final class FoundNeedle implements AutoCloseable {
     /**
      * Reads the rest of the record; may block.
      *
-     * @throws DamagedRecordException if the file ends before the record does
+     * @throws CorruptRecordException if the file ends inside the record
      */
     public void read(ByteBuffer target) throws IOException {
         checkRoom(target);
@@ -109,10 +112,9 @@ public final class FoundNeedle implements AutoCloseable {
     }
 
     /**
-     * Parses the record in a buffer that {@link #readNow} or {@link #read} has completed. The record is a view on the
-     * buffer.
+     * Parses the record from a buffer filled by {@link #readNow} or {@link #read}. The record is a view of the buffer.
      *
-     * @throws DamagedRecordException if it is not the record that the index names, or its checksum fails
+     * @throws CorruptRecordException if the record does not match its index entry or fails its checksum
      */
     public NeedleRecord parse(ByteBuffer complete) throws DamagedRecordException {
         if (!isComplete(complete)) throw new IllegalStateException("record has not been fully read");
@@ -125,9 +127,9 @@ public final class FoundNeedle implements AutoCloseable {
     }
 
     /**
-     * Reads and parses the record into a new buffer; may block. For callers that do not need speed.
+     * Reads and parses the record into a new buffer; may block. Intended for callers off the hot path.
      *
-     * @throws DamagedRecordException if it is damaged
+     * @throws CorruptRecordException if the record is corrupt
      */
     public NeedleRecord readRecord() throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(Math.toIntExact(recordBytes()));
@@ -136,10 +138,10 @@ public final class FoundNeedle implements AutoCloseable {
     }
 
     /**
-     * Reads everything but the data of a record with data; may block. The checksum is not verified: callers that stream
-     * the data compute it meanwhile and compare it with {@link NeedleMetadata#checksum()} in either form.
+     * Reads everything except the data; may block. The checksum is not verified: callers that stream the data must
+     * compute it and compare it with {@link NeedleMetadata#checksum()} in either form.
      *
-     * @throws DamagedRecordException if it is damaged
+     * @throws CorruptRecordException if the record is corrupt
      */
     public NeedleMetadata readMetadata() throws IOException {
         if (isEmpty()) return readRecord().metadata();
@@ -147,9 +149,9 @@ public final class FoundNeedle implements AutoCloseable {
     }
 
     /**
-     * Reads the whole record, verifies its checksum and returns everything but the data; may block.
+     * Reads the whole record, verifies its checksum and returns everything except the data; may block.
      *
-     * @throws DamagedRecordException if it is damaged
+     * @throws CorruptRecordException if the record is corrupt
      */
     public NeedleMetadata verify() throws IOException {
         return device.guarded(() -> checked(RecordReader::verify));
@@ -172,11 +174,11 @@ public final class FoundNeedle implements AutoCloseable {
     }
 
     /**
-     * Reads data of a record with data from {@code dataOffset} on, as much as fits into the buffer; may block. The
-     * caller must not ask for more than {@link NeedleMetadata#dataBytes()}.
+     * Reads as much data as fits in the buffer, starting at {@code dataOffset}; may block. The caller must not read
+     * past {@link NeedleMetadata#dataBytes()}.
      *
-     * @return bytes read, at least 1
-     * @throws DamagedRecordException if the file ends there
+     * @return the number of bytes read, at least 1
+     * @throws CorruptRecordException on a premature end of file
      */
     public int readData(ByteBuffer target, long dataOffset) throws IOException {
         if (dataOffset + target.remaining() > bodyBytes) throw new IllegalArgumentException("read at offset " + dataOffset + " extends past the data");
@@ -185,14 +187,14 @@ public final class FoundNeedle implements AutoCloseable {
         return got;
     }
 
-    /** True if {@link #sendData} may work for this file. */
+    /** Returns whether this file may support {@link #sendData}. */
     public boolean canSend() {
         return file.data().canSend();
     }
 
     /**
-     * Lets the kernel copy data of a record to a non-blocking socket; may wait for the disk unless the data were read
-     * just before. May be called while another thread reads. Arguments as for {@link #readData}, results as for
+     * Has the kernel copy record data directly to a non-blocking socket. May wait for the disk unless the data was just
+     * read. May be called while another thread is reading. Arguments are as for {@link #readData}, and results as for
      * {@link DiskFile#send}.
      */
     public long sendData(int socket, long dataOffset, long bytes) throws IOException {
@@ -212,7 +214,7 @@ public final class FoundNeedle implements AutoCloseable {
         file.release();
     }
 
-    // The content of the padding does not matter, so the file may end inside it.
+    // The padding's content is irrelevant, so the file may end inside it.
     private boolean isComplete(ByteBuffer target) {
         return target.position() >= recordBytes() - file.version().paddingBytes(bodyBytes);
     }

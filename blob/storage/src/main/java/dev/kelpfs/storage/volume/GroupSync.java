@@ -12,17 +12,16 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes appends of one volume durable, many with one sync: appends that arrive during a sync wait for the next one,
- * which covers them all. Syncs run on the disk's threads, outside the write lock, and those of different volumes
- * overlap.
+ * Group commit for one volume: appends that arrive during a sync wait for the next one, which covers them all. Syncs
+ * run on the disk's threads, outside the write lock, and those of different volumes can overlap.
  *
- * <p>Writers that were answered together tend to send their next writes together. So a sync is delayed until as many
- * appends wait as at the end of the last one, but at most for half the time that the last one took. Without this delay
- * a few writers would split into two groups that take turns, and each sync would serve only half of them. A single
- * writer is never delayed.
+ * <p>Writers that are acknowledged together tend to send their next writes together. A sync is therefore delayed until
+ * as many appends are waiting as at the end of the previous one, but for at most half of that sync's duration. Without
+ * this delay, a few writers would split into two alternating groups, and each sync would serve only half of them. A
+ * single writer is never delayed.
  *
- * <p>After the first failed sync all waiting and all later appends fail: the state on the disk is unknown then, and
- * another sync could wrongly succeed.
+ * <p>After the first failed sync, all waiting and future appends fail, because the on-disk state is unknown and another
+ * sync could falsely succeed.
  */
 final class GroupSync {
     private static final Duration MAX_DELAY = Duration.ofMillis(10);
@@ -35,7 +34,6 @@ final class GroupSync {
     private final Condition changed = lock.newCondition();
     private final Condition enoughWaiting = lock.newCondition();
 
-    // Guarded by the lock.
     @GuardedBy("lock")
     private long requested;
     @GuardedBy("lock")
@@ -44,10 +42,10 @@ final class GroupSync {
     private long durable;
     @GuardedBy("lock")
     private boolean running;
-    /** How many appends waited when the last sync ended, including those that it served. */
+    /** Number of appends waiting when the last sync ended, including those it covered. */
     @GuardedBy("lock")
     private long lastWaiting;
-    /** The longest delay of the next sync while it waits for more appends. */
+    /** Maximum time that the next sync waits for more appends. */
     @GuardedBy("lock")
     private long delayNanos;
     @GuardedBy("lock")
@@ -57,7 +55,11 @@ final class GroupSync {
         this(dat, diskThreads, ticker, MAX_DELAY);
     }
 
-    /** @param maxDelay upper bound for the delay of a sync, however long the last one took */
+    /**
+     * Creates the group sync.
+     *
+     * @param maxDelay upper bound on the sync delay, regardless of how long the last sync took
+     */
     GroupSync(DiskFile dat, Executor diskThreads, Ticker ticker, Duration maxDelay) {
         this.dat = dat;
         this.diskThreads = diskThreads;
@@ -66,7 +68,7 @@ final class GroupSync {
     }
 
     /**
-     * Returns when everything that was written to the file before the call is durable.
+     * Blocks until everything written to the file before this call is durable.
      *
      * @throws IOException if it cannot be made durable
      */
@@ -91,7 +93,7 @@ final class GroupSync {
         try {
             diskThreads.execute(this::run);
         } catch (RejectedExecutionException noThread) {
-            // All threads of the disk are busy, so the calling thread syncs itself.
+            // The disk's pool is saturated, so sync on the calling thread.
             lock.unlock();
             try {
                 run();
@@ -131,7 +133,7 @@ final class GroupSync {
         }
     }
 
-    /** Waits for another append; returns the time that is left. */
+    /** Waits for another append and returns the remaining time. */
     @SuppressWarnings("WaitNotInLoop") // The caller loops.
     private long awaitAppend(long nanos) {
         try {

@@ -14,8 +14,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The files of a volume at one moment, kept open until this is closed. The volume can be read, written and vacuumed
- * meanwhile. Used by one thread.
+ * A volume's files at one point in time, kept open until this is closed. The volume can still be read, written and
+ * vacuumed. Not thread-safe.
  */
 public final class PinnedFiles implements AutoCloseable {
     private final Volume volume;
@@ -34,8 +34,8 @@ public final class PinnedFiles implements AutoCloseable {
     }
 
     /**
-     * Acquires the volume's current files. Runs under the write lock, so that they are not replaced or written
-     * meanwhile.
+     * Acquires the volume's current files. Runs under the write lock, so that they are not concurrently replaced or
+     * written.
      */
     static PinnedFiles of(Volume volume, FileGeneration generation, AppendLog log) throws IOException {
         Lengths found = new Lengths(generation.dat.size(), generation.idx.size());
@@ -43,7 +43,7 @@ public final class PinnedFiles implements AutoCloseable {
         return new PinnedFiles(volume, generation, new Lengths(log.datEnd(), log.idxEnd()), found);
     }
 
-    /** Bytes of data file and index file. */
+    /** The lengths of the data and index files, in bytes. */
     public record Lengths(long dat, long idx) {}
 
     public VolumeFiles files() {
@@ -54,56 +54,58 @@ public final class PinnedFiles implements AutoCloseable {
         return generation.version;
     }
 
-    /** The lengths according to what the volume has written, including the last padding. */
+    /** Returns the expected lengths based on what the volume has written, including the final padding. */
     public Lengths expected() {
         return expected;
     }
 
-    /** The actual lengths of the files at the same moment. */
+    /** Returns the actual file lengths at the same point in time. */
     public Lengths found() {
         return found;
     }
 
-    /** How often the volume had been vacuumed, modulo 65,536; offsets are valid for this revision only. */
+    /** Returns the compaction revision, modulo 65,536. Offsets are valid only for this revision. */
     public int revision() {
         return generation.revision;
     }
 
-    /** The index file. */
+    /** Returns the index file. */
     public DiskFile idx() {
         return generation.idx;
     }
 
-    /** The data file. */
+    /** Returns the data file. */
     public DiskFile dat() {
         return generation.dat;
     }
 
-    /** False if the needle of this row was deleted or overwritten since. */
+    /** Returns false if the row's needle has since been deleted or overwritten. */
     public boolean isLive(long keyBits, long entry) {
         return generation.index.find(keyBits) == entry;
     }
 
-    /** The current entry of a key, as {@link IndexEntry} packs it; the length is negated if the needle is deleted. */
+    /**
+     * Returns a key's current entry, packed as in {@link IndexEntry}. The length is negated if the needle is deleted.
+     */
     public long liveEntry(long keyBits) {
         return generation.index.find(keyBits);
     }
 
-    /** False after the volume was unmounted. */
+    /** Returns false once the volume has been unmounted. */
     public boolean isMounted() {
         return volume.isMounted();
     }
 
-    /** Where the first record starts. */
+    /** Returns the offset of the first record. */
     public long firstRecordAt() throws IOException {
         long firstRecord = Superblock.read(generation.dat, generation.datPath).firstRecordAt(generation.version);
         return firstRecord <= expected.dat() ? firstRecord : Superblock.BYTES;
     }
 
     /**
-     * Starts a search for records that have no row.
+     * Starts a search for unindexed records.
      *
-     * @param reading called with the number of all bytes read
+     * @param readListener notified of all bytes read
      */
     public DroppedRecordCheck checkDroppedRecords(DroppedRecordCheck.Reading reading) throws IOException {
         return new DroppedRecordCheck(generation.dat, generation.version, generation.index, files(), firstRecordAt(),
@@ -111,10 +113,10 @@ public final class PinnedFiles implements AutoCloseable {
     }
 
     /**
-     * Reads the whole record of a row and compares the two.
+     * Reads a row's whole record and checks that the two match.
      *
-     * @param entry of the row, with an offset that is not 0
-     * @throws DamagedRecordException if the record is damaged, or they do not match
+     * @param entry the row's entry, with a non-zero offset
+     * @throws CorruptRecordException if the record is corrupt or does not match
      */
     public void verify(long keyBits, long entry) throws IOException {
         volume.guarded(() -> {
@@ -132,7 +134,7 @@ public final class PinnedFiles implements AutoCloseable {
         boolean deletion = IndexEntry.bodyBytes(entry) == IndexEntry.DELETED_BODY_BYTES;
         long offset = IndexEntry.offset(entry);
         boolean fits = isBodiless(keyBits, offset)
-                // Offsets of deletions wrap around to 0 past the largest offset that a row can express.
+                // Deletion offsets wrap around to 0 beyond the largest offset that a row can represent.
                 || (deletion && isBodiless(keyBits, offset + IndexEntry.OFFSET_LIMIT_BYTES));
         if (!fits || (!deletion && IndexEntry.bodyBytes(entry) != 0)) {
             throw new DamagedRecordException(generation.datPath, offset, "the index has " + (deletion ? "a deletion" : "an empty file") + " for key " + Long.toHexString(keyBits) + " at this offset, but the data file does not");

@@ -14,8 +14,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The existing record of a key that is about to be overwritten or deleted. Used under the write lock. With
- * {@code mayBlock} false only memory is read, and the result can be {@link CacheEntry#WOULD_BLOCK}.
+ * The existing record of a key that is about to be overwritten or deleted. Used under the write lock. If
+ * {@code mayBlock} is false, only cached data is read and the result may be {@link Verdict#WOULD_BLOCK}.
  */
 final class PriorRecord {
     private static final int PIECE_BYTES = 64 * 1024;
@@ -24,7 +24,7 @@ final class PriorRecord {
 
     private final ByteBuffer scratch = ByteBuffer.allocateDirect(NeedleHeader.BYTES + Integer.BYTES);
 
-    // The record that was loaded last.
+    // The most recently loaded record.
     private FileGeneration generation;
     private long offset;
     private int bodyBytes;
@@ -37,10 +37,10 @@ final class PriorRecord {
     }
 
     /**
-     * Loads the record of an entry, live or deleted.
+     * Loads the record of a live or deleted entry.
      *
      * @return false if it would block
-     * @throws DamagedRecordException if there is another record at this place
+     * @throws CorruptRecordException if a different record is at that offset
      */
     boolean load(FileGeneration from, long keyBits, long entry, boolean mayBlock) throws IOException {
         generation = from;
@@ -50,7 +50,7 @@ final class PriorRecord {
         int headBytes = NeedleHeader.BYTES + (bodyBytes == 0 ? 0 : Integer.BYTES);
         if (!fill(scratch.clear().limit(headBytes), offset, mayBlock)) return false;
         NeedleHeader header = NeedleHeader.decode(scratch, 0);
-        // In version 1 a deleted needle of one byte looks like a deleted empty one.
+        // In version 1, a deleted one-byte needle looks like a deleted empty one.
         if (body == IndexEntry.DELETED_BODY_BYTES && header.bodyBytes() == 1) bodyBytes = 1;
         if (RecordReader.isPossibleLength(from.version, bodyBytes, header.bodyBytes())) bodyBytes = header.bodyBytes();
         if (header.key().bits() != keyBits || header.bodyBytes() != bodyBytes) {
@@ -69,14 +69,12 @@ final class PriorRecord {
         return cookie;
     }
 
-    /** The checksum as stored, in either form. */
+    /** Returns the checksum as stored, in either form. */
     int checksum() {
         return checksum;
     }
 
-    /**
-     * Compares the record with the draft: cookie, data and metadata. For records with data only.
-     */
+    /** Compares the record's cookie, data and metadata with the draft. Applies only to records with data. */
     Verdict compareTo(NeedleDraft draft, boolean mayBlock) throws IOException {
         if (!cookie.equals(draft.cookie()) || dataBytes != draft.dataBytes() || bodyBytes != draft.bodyBytes(generation.version)) {
             return Verdict.NO;
@@ -99,9 +97,7 @@ final class PriorRecord {
         return draft.hasMetadata(metadata.flip()) ? Verdict.YES : Verdict.NO;
     }
 
-    /**
-     * Compares cookie and body with those of another copy of the record, which has as many bytes. May block.
-     */
+    /** Returns whether the cookie and body match those of a record of the same size from another replica. May block. */
     boolean holds(RawRecord record) throws IOException {
         if (!cookie.equals(record.metadata().cookie()) || bodyBytes != record.bodyBytes()) return false;
         ByteBuffer expected = record.body();

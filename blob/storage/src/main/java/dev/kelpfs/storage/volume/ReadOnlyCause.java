@@ -1,30 +1,32 @@
 package dev.kelpfs.storage.volume;
 
-/** Why a volume takes no writes. */
+/** A reason for a volume being read-only. */
 public enum ReadOnlyCause {
-    /** An operator or the master marked it; stored in the volume info file if they requested that. */
+    /** Marked read-only by an operator or the master; persisted in the volume info file on request. */
     MARKED(false),
-    /** As above, but deletions are still allowed. */
+    /** Like {@link #MARKED}, but deletions are still allowed. */
     MARKED_CAN_DELETE(true),
-    /** A check at opening found damage; what is readable is served. */
+    /** Corruption was found when the volume was opened. Readable data is still served. */
     DAMAGED(false),
-    /** The permissions of the data file do not allow this process to write. */
+    /** This process lacks write permission on the data file. */
     UNWRITABLE(false),
-    /** A sync failed, so it is unknown which of the last writes are on the disk. */
+    /** A sync failed, so it is unknown which recent writes reached the disk. */
     SYNC_FAILED(false),
-    /** The data file was removed from its directory: new writes would be lost when the process ends. */
+    /** The data file was unlinked, so new writes would be lost when the process exits. */
     VANISHED(false),
-    /** The device reported errors several times in a row. */
+    /** The device reported several consecutive errors. */
     DEVICE_ERRORS(false),
-    /** A change was interrupted between the files and the index, for example because memory ran out. */
+    /**
+     * A change was interrupted between writing the files and updating the index, for example by an out-of-memory error.
+     */
     BROKEN_OFF(false),
-    /** A failed append left bytes that could not be cut off. */
+    /** A failed append left bytes that could not be truncated. */
     STUCK_TAIL(false),
-    /** Only some of the files of a vacuum were put in place; the next start does the rest. */
+    /** Only some of a vacuum's files were installed; the next start installs the rest. */
     HALF_VACUUMED(false),
-    /** Another copy is being received to replace this one: new writes would be lost with it. */
+    /** A replacement copy is being received, so new writes would be lost. */
     BEING_REPLACED(false),
-    /** The disk has less free space than its minimum. */
+    /** The disk's free space is below its minimum. */
     DISK_LOW(true);
 
     private final boolean deletesAllowed;

@@ -10,15 +10,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The read-only marks that operators and masters set on a volume, and the info file that stores them. Safe for all
- * threads.
+ * The read-only marks that operators and masters set on a volume, and the info file that persists them. Thread-safe.
  */
 final class ReadOnlyMarks {
     private final VolumeContext context;
     private final Path vif;
     private final Ttl ttl;
     private final VolumeHealth health;
-    /** Content of the info file. Guarded by this. */
+    /** The contents of the info file. */
     @GuardedBy("this")
     private VolumeInfo info;
 
@@ -46,7 +45,7 @@ final class ReadOnlyMarks {
                 .without(ReadOnlyCause.DEVICE_ERRORS));
     }
 
-    /** See {@link Volume#markCoded}. */
+    /** See {@link Volume#markEncoded}. */
     synchronized void coded(CodingInfo coding, int recordVersion, long datBytes) throws IOException {
         save(info.withCoding(coding, recordVersion, datBytes, expireAt()));
     }

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All reasons why a volume takes no writes; none for a writable one. Immutable.
+ * The set of reasons why a volume is read-only, which is empty for a writable volume. Immutable.
  *
- * @param reasons text for people by cause
+ * @param reasons a human-readable explanation for each cause
  */
 public record ReadOnlyState(Map<ReadOnlyCause, String> reasons) {
     static final ReadOnlyState WRITABLE = new ReadOnlyState(Map.of());
@@ -41,12 +41,12 @@ public record ReadOnlyState(Map<ReadOnlyCause, String> reasons) {
         return reasons.containsKey(cause);
     }
 
-    /** Why writes are refused, for people; empty for a writable volume. */
+    /** Returns why writes are rejected, or empty for a writable volume. */
     public Optional<String> writeRefusal() {
         return reasons.values().stream().findFirst();
     }
 
-    /** Why even deletions are refused; empty if they are not. */
+    /** Returns why deletions are rejected, or empty if they are allowed. */
     public Optional<String> deleteRefusal() {
         return reasons.entrySet().stream()
                 .filter(reason -> !reason.getKey().deletesAllowed())

@@ -4,16 +4,16 @@ import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.storage.needle.RecordVersion;
 import java.nio.file.Path;
 
-/** The file of a found needle, kept open for its reader until the reader releases it. */
+/** The file that contains a found needle, kept open until its reader releases it. */
 public interface RecordFile {
     DiskFile data();
 
-    /** For messages. */
+    /** Returns the path, for use in messages. */
     Path path();
 
     RecordVersion version();
 
-    /** How often the volume had been vacuumed. */
+    /** Returns the volume's compaction revision. */
     int revision();
 
     /** Called when the reader has finished. */

@@ -5,23 +5,24 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The lock for writing new files for a volume: one holder at a time, and none after it was closed. Safe for all
- * threads.
- */
+/** An exclusive lock for rewriting a volume's files, which cannot be acquired once closed. Thread-safe. */
 final class RewriteLock {
-    /** Both guarded by this. */
+    /** Guarded by {@code this}, as is the next field. */
     @GuardedBy("this")
     private @Nullable VolumeRewrite rewrite;
     @GuardedBy("this")
     private boolean closed;
 
-    /** The current holder. */
+    /** Returns the current holder. */
     synchronized Optional<RewriteOwner> holder() {
         return Optional.ofNullable(rewrite).map(VolumeRewrite::rewriter);
     }
 
-    /** @param begin creates the rewrite for the new holder; empty if the volume is unmounted */
+    /**
+     * Tries to acquire the lock.
+     *
+     * @param begin creates the rewrite for the new holder, or returns empty if the volume is unmounted
+     */
     synchronized RewriteLockResult claim(Supplier<Optional<VolumeRewrite>> begin) {
         if (rewrite != null) return new RewriteLockResult.Taken(rewrite.rewriter());
         if (closed) return new RewriteLockResult.Unmounted();
@@ -36,16 +37,16 @@ final class RewriteLock {
     }
 
     /**
-     * Closes the lock, so that it cannot be taken any more.
+     * Closes the lock so that it can no longer be acquired.
      *
-     * @return the current holder, which keeps it
+     * @return the current holder, which keeps the lock
      */
     synchronized Optional<RewriteOwner> close() {
         closed = true;
         return holder();
     }
 
-    /** Closes the lock unless it is held or closed already. */
+    /** Closes the lock unless it is held or already closed. */
     synchronized boolean closeIfFree() {
         if (rewrite != null || closed) return false;
         closed = true;

@@ -1,13 +1,13 @@
 package dev.kelpfs.storage.volume;
 
-/** Outcomes of asking for the lock to rewrite a volume's files. */
+/** The result of trying to acquire a volume's rewrite lock. */
 public sealed interface RewriteLockResult {
-    /** The lock is held until this is closed. */
+    /** The lock was acquired and is held until the rewrite is closed. */
     record Granted(VolumeRewrite rewrite) implements RewriteLockResult {}
 
     /** Another rewrite holds the lock. */
     record Taken(RewriteOwner by) implements RewriteLockResult {}
 
-    /** The volume is unmounted, or about to be. */
+    /** The volume is unmounted or being unmounted. */
     record Unmounted() implements RewriteLockResult {}
 }

@@ -5,8 +5,8 @@ import dev.kelpfs.storage.index.NeedleIndex;
 import dev.kelpfs.storage.index.VolumeCounters;
 
 /**
- * Index and counters of the new files of a rewrite. Used by one thread at a time; nothing else waits for it. The
- * rewrite closes it, unless the volume has taken it over.
+ * The index and counters for a rewrite's new files. Not thread-safe; no other operation waits on it. The rewrite closes
+ * it unless the volume has taken ownership.
  */
 public final class RewrittenIndex implements AutoCloseable {
     private final NeedleIndex index;

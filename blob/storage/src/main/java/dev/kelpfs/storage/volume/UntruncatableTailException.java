@@ -2,7 +2,7 @@ package dev.kelpfs.storage.volume;
 
 import java.io.IOException;
 
-/** A failed append left bytes that could not be cut off, so nothing may be appended after them. */
+/** Thrown when a failed append left bytes that could not be truncated, so that nothing may be appended after them. */
 final class UntruncatableTailException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -27,11 +27,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mounted volume: finds, appends and deletes needles. Any thread may call any method. Methods named {@code try...}
- * and {@link #find} never wait for the disk or for another thread; all others may block.
+ * A mounted volume, which finds, appends and deletes needles. Thread-safe. {@link #find} and the methods named
+ * {@code try...} never wait for the disk or another thread; all others may block.
  */
 public final class Volume {
-    /** Largest record that is appended on a thread that must not block. */
+    /** Maximum size of a record appended on a thread that must not block. */
     public static final int INLINE_RECORD_BYTES = 64 * 1024;
 
     private final VolumeContext context;
@@ -43,10 +43,10 @@ public final class Volume {
     private final FilePresence presence = new FilePresence();
     private final VolumeHealth health;
 
-    /** Used and replaced under the write lock, except for its numbers, which any thread may read. */
+    /** Used and replaced under the write lock, except for its counters, which any thread may read. */
     private volatile VolumeWriter writer;
 
-    /** Syncs the data file of the current generation. Replaced before the generation is, under the write lock. */
+    /** Syncs the current generation's data file. Replaced under the write lock, before the generation itself. */
     private volatile GroupSync commit;
 
     /** Null once unmounted. Written under the write lock. */
@@ -103,23 +103,23 @@ public final class Volume {
         return placement;
     }
 
-    /** The reasons why the volume takes no writes, if there are any. */
+    /** Returns the reasons, if any, why the volume is read-only. */
     public ReadOnlyState readOnly() {
         return health.state();
     }
 
     /**
-     * True if the volume is not announced to the master: after several device errors in a row, until it is marked
-     * writable again; and after its data file has disappeared, until it is mounted again.
+     * Returns whether the volume is withheld from the master. This applies after several consecutive device errors,
+     * until it is marked writable again, and after its data file disappears, until it is remounted.
      */
     public boolean isQuarantined() {
         return readOnly().has(ReadOnlyCause.DEVICE_ERRORS) || readOnly().has(ReadOnlyCause.VANISHED);
     }
 
     /**
-     * Checks that the data file still is the one that is open. Call it regularly.
+     * Checks that the data file on disk is still the open one. Call periodically.
      *
-     * @return true if it was found to be gone now
+     * @return true if this call found it missing
      */
     public boolean checkPresence() {
         FileGeneration generation = current;
@@ -129,7 +129,10 @@ public final class Volume {
         return problem.isPresent();
     }
 
-    /** The current numbers of the volume. Single numbers are exact; together they may not match for a moment. */
+    /**
+     * Returns the volume's current statistics. Each value is exact, but they may be briefly inconsistent with each
+     * other.
+     */
     public VolumeNumbers numbers() {
         FileGeneration generation = current;
         VolumeWriter now = writer;
@@ -139,12 +142,12 @@ public final class Volume {
                 now.lastWriteEpochSeconds(), now.lastStoredEpochSeconds(), generation == null ? 0 : generation.revision);
     }
 
-    /** A digest of the current content, for comparison with other copies. Never blocks. */
+    /** Returns a digest of the current content, for comparison with other replicas. Never blocks. */
     public VolumeDigest digest() {
         return writer.digest();
     }
 
-    /** The parts of the digest's data hash for each group of files. Never blocks. */
+    /** Returns the per-group components of the digest's data hash. Never blocks. */
     public List<Long> groupDataHashes() {
         DataHashes hashes = writer.dataHashes();
         return IntStream.range(0, VolumeDigest.GROUPS).mapToObj(hashes::ofGroup).toList();
@@ -155,7 +158,9 @@ public final class Volume {
         return find(key.bits(), false);
     }
 
-    /** Looks up a key and also finds a deleted needle as long as its bytes are in the file. Never blocks. */
+    /**
+     * Like {@link #find(NeedleKey)}, but also finds a deleted needle whose bytes are still in the file. Never blocks.
+     */
     public FindResult findIncludingDeleted(NeedleKey key) {
         return find(key.bits(), true);
     }
@@ -171,12 +176,15 @@ public final class Volume {
         return entry == IndexEntry.ABSENT ? FindResult.Missing.ANSWER : FindResult.Deleted.ANSWER;
     }
 
-    /** The records as stored in the volume's files, for copies that compare or follow. */
+    /** Returns access to the raw records, for replica comparison and tailing. */
     public VolumeRecords records() {
         return new VolumeRecords(this);
     }
 
-    /** The current files, for checks of their content. Waits for an append under way. Empty after unmounting. */
+    /**
+     * Pins the current files for content checks, waiting for any append in progress. Returns empty if the volume is
+     * unmounted.
+     */
     public Optional<PinnedFiles> filesInUse() throws IOException {
         return withWriteLock(() -> {
             FileGeneration generation = current;
@@ -184,7 +192,7 @@ public final class Volume {
         });
     }
 
-    /** Used under the write lock. */
+    /** Returns the writer, which must be used under the write lock. */
     VolumeWriter writer() {
         return writer;
     }
@@ -193,7 +201,7 @@ public final class Volume {
         return current != null;
     }
 
-    /** The current files, which the caller must release; null after unmounting. */
+    /** Acquires the current files, which the caller must release. Returns null if the volume is unmounted. */
     @Nullable FileGeneration acquire() {
         while (true) {
             FileGeneration generation = current;
@@ -202,11 +210,11 @@ public final class Volume {
     }
 
     /**
-     * Appends on the calling thread if that is possible without waiting: the write lock is free, no thread waits for
-     * it, and the bytes that an overwrite has to read are in memory. The write itself goes to the kernel's memory.
+     * Appends on the calling thread if that is possible without blocking: the write lock is free and uncontended, and
+     * any bytes that an overwrite must read are in memory. The write itself goes to the page cache.
      *
      * @return {@link AppendResult.Busy} if the caller must use {@link #append} instead
-     * @throws IOException if the disk failed; nothing is stored then
+     * @throws IOException on a disk error, in which case nothing is stored
      */
     public AppendResult tryAppend(NeedleDraft draft) throws IOException {
         if (alwaysSyncs() || queue.isBusy() || !writeLock.tryLock()) return AppendResult.Busy.ANSWER;
@@ -218,24 +226,23 @@ public final class Volume {
     }
 
     /**
-     * Appends on a thread of the disk and waits for it, and for the sync if the durability requires one.
+     * Appends on a disk thread and waits for completion, including a sync if the durability requires one.
      *
-     * @return {@link AppendResult.Busy} if too many appends wait already
-     * @throws IOException if the disk failed. If the sync of an append with {@link Durability#POWER_LOSS} failed, its
-     *     record may still be found later
+     * @return {@link AppendResult.Busy} if too many appends are already queued
+     * @throws IOException on a disk error. If the sync of a {@link Durability#POWER_LOSS} append failed, its record may
+     *     still be found later
      */
     public AppendResult append(NeedleDraft draft, Durability durability) throws IOException {
         return append(() -> writer.append(draft, true), durability);
     }
 
     /**
-     * Appends a record as another copy of this volume has it, to repair this copy. The rules are those of
-     * {@link #append(NeedleDraft, Durability)}, except that the existing record of the key may have another cookie or
-     * be damaged. The record is stored as it is, with this key and a new time; a record without body becomes an empty
-     * file.
+     * Appends a record from another replica to repair this one. Behaves like {@link #append(NeedleDraft, Durability)},
+     * except that the key's existing record may have a different cookie or be corrupt. The record is stored verbatim,
+     * with this key and a new timestamp; a bodiless record becomes an empty file.
      *
-     * @param record of a volume with the same {@link #version} as this one
-     * @return {@link AppendResult.Unchanged} if the same cookie and data exist already, intact
+     * @param record a record from a volume with the same {@link #version}
+     * @return {@link AppendResult.Unchanged} if an intact record with the same cookie and data already exists
      */
     public AppendResult append(NeedleKey key, RawRecord record, Durability durability) throws IOException {
         return append(() -> writer.append(key, record), durability);
@@ -248,7 +255,10 @@ public final class Volume {
         return result;
     }
 
-    /** True if every change is synced before it is acknowledged, so that {@link #tryAppend} cannot be used. */
+    /**
+     * Returns whether every change is synced before it is acknowledged, in which case {@link #tryAppend} cannot be
+     * used.
+     */
     public boolean alwaysSyncs() {
         return context.least() == Durability.POWER_LOSS;
     }
@@ -263,11 +273,11 @@ public final class Volume {
     }
 
     /**
-     * Deletes on the calling thread if that is possible without waiting.
+     * Deletes on the calling thread if that is possible without blocking.
      *
      * @param cookie must match if present
      * @return {@link DeleteResult.Busy} if the caller must use {@link #delete} instead
-     * @throws IOException if the disk failed; nothing is deleted then
+     * @throws IOException on a disk error, in which case nothing is deleted
      */
     public DeleteResult tryDelete(NeedleKey key, Optional<Cookie> cookie) throws IOException {
         if (alwaysSyncs() || queue.isBusy() || !writeLock.tryLock()) return DeleteResult.Busy.ANSWER;
@@ -279,11 +289,11 @@ public final class Volume {
     }
 
     /**
-     * Deletes on a thread of the disk and waits for it.
+     * Deletes on a disk thread and waits for completion.
      *
      * @param cookie must match if present
-     * @return {@link DeleteResult.Busy} if too many changes wait already
-     * @throws IOException if the disk failed
+     * @return {@link DeleteResult.Busy} if too many changes are already queued
+     * @throws IOException on a disk error
      */
     public DeleteResult delete(NeedleKey key, Optional<Cookie> cookie, Durability durability) throws IOException {
         return delete(() -> writer.delete(key, cookie, true), durability);
@@ -291,7 +301,7 @@ public final class Volume {
 
     DeleteResult delete(DiskWork<DeleteResult> work, Durability durability) throws IOException {
         DeleteResult result = queue.call(() -> deleteLocked(work)).orElse(DeleteResult.Busy.ANSWER);
-        // Syncs also if the needle was deleted before, because that deletion may not be durable.
+        // Sync even if the needle was already deleted, because that deletion may not be durable yet.
         boolean gone = result instanceof DeleteResult.Deleted || result instanceof DeleteResult.NotFound;
         if ((durability == Durability.POWER_LOSS || alwaysSyncs()) && gone) sync();
         return result;
@@ -305,9 +315,9 @@ public final class Volume {
     }
 
     /**
-     * Makes everything appended so far survive a power loss, with one sync for all waiting callers.
+     * Makes everything appended so far durable, sharing one sync among all waiting callers.
      *
-     * @throws IOException if that failed; the volume is read-only from then on, and no sync is tried again
+     * @throws IOException on failure, after which the volume is read-only and syncs are not retried
      */
     public void sync() throws IOException {
         FileGeneration generation = acquire();
@@ -325,28 +335,28 @@ public final class Volume {
     /**
      * Marks the volume read-only.
      *
-     * @param canDelete deletions stay allowed
-     * @param persist the mark survives a restart
-     * @throws IOException if it could not be stored; it is still valid until the restart
+     * @param canDelete whether deletions remain allowed
+     * @param persist whether the mark survives a restart
+     * @throws IOException if the mark could not be persisted; it still applies until the next restart
      */
     public void markReadOnly(boolean canDelete, boolean persist) throws IOException {
         marks.set(canDelete, persist);
     }
 
     /**
-     * Removes the marks and the quarantine for device errors. Causes found by a check or a failed sync stay until the
-     * volume is opened again.
+     * Clears the read-only marks and the device error quarantine. Causes from a failed check or sync remain until the
+     * volume is reopened.
      *
-     * @return the remaining state
-     * @throws IOException if the change could not be stored
+     * @return the remaining read-only state
+     * @throws IOException if the change could not be persisted
      */
     public ReadOnlyState markWritable() throws IOException {
         return marks.remove();
     }
 
     /**
-     * Stores another replica placement in the info file, and in the data file, so that it survives the loss of either. It takes effect
-     * when the volume is mounted the next time.
+     * Persists a new replica placement in both the info file and the data file, so that it survives the loss of either.
+     * It takes effect on the next mount.
      */
     public void saveReplication(ReplicaPlacement newPlacement) throws IOException {
         marks.replication(newPlacement);
@@ -359,33 +369,33 @@ public final class Volume {
         }
     }
 
-    /** Sets whether a copy is being received that will replace this volume. */
+    /** Sets whether a replacement copy of this volume is being received. */
     public void setBeingReplaced(boolean replaced) {
         health.setBeingReplaced(replaced);
     }
 
     /**
-     * Records durably that complete shards of the volume exist beside it.
+     * Durably records that a complete set of shards exists next to the volume.
      *
-     * @param datBytes length of the data file that they were made from
+     * @param datBytes length of the data file they were generated from
      */
     public void markCoded(CodingInfo coding, long datBytes) throws IOException {
         marks.coded(coding, version.number(), datBytes);
     }
 
-    /** Sets whether the disk of the volume has less free space than its minimum. */
+    /** Sets whether the free space on the volume's disk is below its minimum. */
     public void setDiskLow(boolean low, String reason) {
         health.setDiskLow(low, reason);
     }
 
     /**
-     * Unmounts the volume: a vacuum is stopped, waiting appends are refused, and readers finish with the files they
-     * hold. With {@code sync} its files are durable afterwards.
+     * Unmounts the volume. Any vacuum is stopped, queued appends are rejected, and readers finish with the files they
+     * hold. If {@code sync} is true, the files are durable afterwards.
      *
-     * @throws IOException if the sync failed; the volume is unmounted all the same
+     * @throws IOException if the sync failed; the volume is unmounted regardless
      */
     public void unmount(boolean sync) throws IOException {
-        // Called without the monitor of the rewrite lock, because the stopped owner releases that lock.
+        // Stop the owner outside the rewrite lock's monitor, because stopping releases that lock.
         rewriteLock.close().ifPresent(RewriteOwner::stop);
         FileGeneration generation = detach(_ -> true);
         if (generation == null) return;
@@ -400,9 +410,9 @@ public final class Volume {
     }
 
     /**
-     * Unmounts without a sync if the condition is true while no append is under way and no vacuum runs.
+     * Unmounts without syncing if the condition holds while no append or vacuum is in progress.
      *
-     * @return false if the volume stays mounted
+     * @return false if the volume remains mounted
      */
     public boolean unmountIf(Predicate<VolumeNumbers> condition) {
         if (!rewriteLock.closeIfFree()) return false;
@@ -427,12 +437,12 @@ public final class Volume {
         }
     }
 
-    /** The operation that is rewriting the volume's files, if there is one. */
+    /** Returns the operation that is rewriting the volume's files, if any. */
     public Optional<RewriteOwner> rewriter() {
         return rewriteLock.holder();
     }
 
-    /** Takes the lock for writing new files for this volume, until the result is closed. */
+    /** Tries to acquire the lock for rewriting this volume's files. It is held until the rewrite is closed. */
     public RewriteLockResult claimRewrite(RewriteOwner rewriter) {
         return rewriteLock.claim(
                 () -> Optional.ofNullable(acquire()).map(source -> new VolumeRewrite(this, context, source, rewriter)));
@@ -442,17 +452,20 @@ public final class Volume {
         rewriteLock.ended();
     }
 
-    /** Runs the work under the write lock, before all tasks in the queue. */
+    /** Runs the work under the write lock, ahead of all queued tasks. */
     <T> T withWriteLock(DiskWork<T> work) throws IOException {
         return writeLock.call(work);
     }
 
-    /** The log with the ends of the files. Callers that need both ends to match hold the write lock. */
+    /**
+     * Returns the log that tracks the files' end offsets. Callers that need both offsets to be consistent must hold the
+     * write lock.
+     */
     AppendLog log() {
         return writer.log();
     }
 
-    /** Replaces the files by new ones that hold the same needles. Runs under the write lock. */
+    /** Replaces the files with new ones that hold the same needles. The caller must hold the write lock. */
     void replace(FileGeneration next, VolumeCounters counters, long datEnd, long idxEnd) {
         FileGeneration before = current;
         if (before == null || !writeLock.isHeldByCurrentThread()) {
@@ -465,14 +478,14 @@ public final class Volume {
         before.release();
     }
 
-    /** Runs the work and updates the state of the volume if the disk fails. */
+    /** Runs the work and updates the volume's state on a disk error. */
     <T> T guarded(DiskWork<T> work) throws IOException {
         return health.guarded(work);
     }
 
     /**
-     * Runs a change under the write lock. If it is interrupted after it wrote to the files but before it updated the
-     * index, the volume takes no more writes.
+     * Runs a change under the write lock. If it fails after writing the files but before updating the index, the volume
+     * becomes read-only.
      */
     private <T> T changing(DiskWork<T> work) throws IOException {
         long end = writer.log().datEnd();

@@ -7,22 +7,22 @@ import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
 /**
- * The external services that volumes use.
+ * A volume's external dependencies.
  *
- * @param diskThreads bounded pool of platform threads for work that may block
- * @param ticker monotonic time; measures how long a sync takes
- * @param least minimum durability of every append and deletion, whatever the request says
- * @param random creates seeds that must be unpredictable; safe for use by several threads
- * @param diskFull called when an append finds no room on the disk; by any thread, and must not block
+ * @param diskThreads a bounded pool of platform threads for blocking work
+ * @param ticker monotonic time, used to measure sync duration
+ * @param minDurability the minimum durability of every append and deletion, regardless of the request
+ * @param random generates unpredictable seeds; must be thread-safe
+ * @param diskFull called on any thread when an append runs out of disk space; must not block
  */
 public record VolumeContext(
         Disk disk, InstantSource clock, Ticker ticker, Executor diskThreads, Durability least, RandomGenerator random, Runnable diskFull) {
-    /** Nobody is told of a full disk. */
+    /** Creates a context without a disk-full callback. */
     public VolumeContext(Disk disk, InstantSource clock, Ticker ticker, Executor diskThreads, Durability least, RandomGenerator random) {
         this(disk, clock, ticker, diskThreads, least, random, () -> { });
     }
 
-    /** Uses a monotonic time that stands still, so that syncs seem to take no time and are never delayed. */
+    /** Creates a context with a frozen ticker, so that syncs appear instantaneous and are never delayed. */
     public VolumeContext(Disk disk, InstantSource clock, Executor diskThreads, RandomGenerator random) {
         this(disk, clock, () -> 0, diskThreads, Durability.PROCESS_DEATH, random);
     }

@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The reasons why a volume takes no writes, updated after failures of its disk. Safe for all threads. */
+/** Tracks why a volume is read-only, and updates that state on disk errors. Thread-safe. */
 final class VolumeHealth implements DeviceWatch {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeHealth.class);
     private static final int DEVICE_ERRORS_TOLERATED = 3;
@@ -17,7 +17,7 @@ final class VolumeHealth implements DeviceWatch {
     private final VolumeId id;
     private final Path dat;
     private final AtomicInteger deviceErrors = new AtomicInteger();
-    /** Written under the guard of this. */
+    /** Written only while holding {@code this}. */
     private volatile ReadOnlyState state;
 
     VolumeHealth(VolumeId id, Path dat, ReadOnlyState state) {
@@ -30,7 +30,7 @@ final class VolumeHealth implements DeviceWatch {
         return state;
     }
 
-    /** @return the new state */
+    /** Atomically updates the state and returns the new value. */
     synchronized ReadOnlyState change(UnaryOperator<ReadOnlyState> change) {
         state = change.apply(state);
         return state;

@@ -36,8 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens volumes: creates, checks, repairs and loads their files (docs/protocol/disk-format.md, Opening a volume). It
- * tolerates more of what a crash leaves behind than SeaweedFS. Each object opens one volume; used by one thread.
+ * Opens volumes by creating, checking, repairing and loading their files (docs/protocol/disk-format.md, Opening a
+ * volume). Tolerates more kinds of crash leftovers than SeaweedFS does. Each instance opens one volume. Not
+ * thread-safe.
  */
 public final class VolumeOpener {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeOpener.class);
@@ -56,21 +57,23 @@ public final class VolumeOpener {
     }
 
     /**
-     * Creates a volume. If files of an earlier one of the same name exist, they are opened with their content.
+     * Creates a volume. If files from an earlier volume with the same name exist, they are opened with their contents
+     * intact.
      *
-     * @param reserveBytes space to reserve for the data file; 0 for none
-     * @throws RefusedVolumeException if files of that name exist that belong to data elsewhere; they are not changed
+     * @param reserveBytes space to preallocate for the data file; 0 for none
+     * @throws VolumeRejectedException if files with that name exist and belong to data stored elsewhere; they are left
+     *     unchanged
      */
     public static Volume create(
             VolumeContext context, VolumeFiles files, ReplicaPlacement placement, Ttl ttl, long reserveBytes)
             throws IOException {
         Disk disk = context.disk();
         CompactionLeftovers.recover(disk, files.located(disk));
-        // An interrupted removal or incoming copy; its files can be removed.
+        // The note marks an interrupted removal or incoming copy, whose files can be deleted.
         boolean unfinished = disk.exists(files.note());
         Optional<Volume> created;
         if (unfinished || !isUsed(disk, files.dat())) {
-            // Index and info file may be the only files on this server of a volume whose data are elsewhere, or
+            // The index and info file may be all this server has of a volume whose data is stored elsewhere or is
             // temporarily missing.
             if (!unfinished) UnsupportedFormats.refuseRemains(disk, files.located(disk));
             VolumeRemoval.removeAll(disk, files);
@@ -93,8 +96,8 @@ public final class VolumeOpener {
     }
 
     /**
-     * Describes the files of a volume that is not mounted and that must not be overwritten; empty if there are only
-     * remains of interrupted operations.
+     * Describes an unmounted volume's files that must not be overwritten, or returns empty if there are only leftovers
+     * of interrupted operations.
      */
     public static Optional<String> describeFiles(Disk disk, VolumeFiles files) throws IOException {
         if (disk.exists(files.note())) return Optional.empty();
@@ -107,7 +110,7 @@ public final class VolumeOpener {
         }
     }
 
-    // An interrupted creation may have left a part of the superblock, or zeros in its place.
+    // An interrupted creation may have left a partial or zeroed superblock.
     private static boolean isUsed(Disk disk, Path dat) throws IOException {
         if (!disk.exists(dat)) return false;
         try (DiskFile file = disk.open(dat, Open.READ)) {
@@ -121,17 +124,16 @@ public final class VolumeOpener {
     /**
      * Opens a volume from its files.
      *
-     * @return empty if there is no volume of this name
-     * @throws RefusedVolumeException if its format or state is not served
+     * @return empty if there is no volume with this name
+     * @throws VolumeRejectedException if it cannot be served because of its format or state
      */
     public static Optional<Volume> open(VolumeContext context, VolumeFiles files) throws IOException {
         return new VolumeOpener(context, files).open();
     }
 
     /**
-     * The same for a volume whose data, index and info file are in the same directory, with no other files. This saves
-     * the checks for remains of interrupted operations, which matters at the start of a server with thousands of
-     * volumes.
+     * Opens a volume known to have exactly a data, an index and an info file in one directory. Skips the checks for
+     * leftovers of interrupted operations, which speeds up starting a server with thousands of volumes.
      */
     public static Volume openPlain(VolumeContext context, VolumeFiles files) throws IOException {
         VolumeOpener opener = new VolumeOpener(context, files);
@@ -174,8 +176,8 @@ public final class VolumeOpener {
         try {
             return VolumeInfoFile.read(disk, files.vif()).orElse(VolumeInfo.NONE);
         } catch (DamagedVolumeInfoException corrupt) {
-            // The damaged file may have said that the volume is read-only, so it stays read-only until an operator has
-            // checked it.
+            // The corrupt file may have marked the volume read-only, so keep it read-only until an operator has checked
+            // it.
             damaged(String.valueOf(corrupt.getMessage()));
             return VolumeInfo.NONE;
         }
@@ -219,7 +221,7 @@ public final class VolumeOpener {
         }
     }
 
-    /** Loads the index. Rebuilds it first if it is damaged. */
+    /** Loads the index, rebuilding it first if it is corrupt. */
     private LoadedIndex loadIndex(DiskFile dat, RecordVersion version, long firstRecordAt, long datBytes, boolean writable)
             throws IOException {
         LoadedIndex loaded = LoadedIndex.load(context.disk(), context.random(), files, version, datBytes, writable);
@@ -306,13 +308,13 @@ public final class VolumeOpener {
             ReadOnlyCause cause = info.readOnlyCanDelete() ? ReadOnlyCause.MARKED_CAN_DELETE : ReadOnlyCause.MARKED;
             readOnly = readOnly.with(cause, "marked read-only in " + files.vif());
         }
-        // An empty file is treated like a missing one; a damaged one is kept for inspection.
+        // Treat an empty info file as missing, but keep a corrupt one for inspection.
         if (info == VolumeInfo.NONE && writable && (!disk.exists(files.vif()) || disk.size(files.vif()) == 0)) {
             info = VolumeInfo.fresh(generation.version, 0);
             writeMissingInfo(info);
         }
-        // SeaweedFS's vacuum sorts by key and keeps the times. A volume that was never vacuumed has its records in
-        // the order of their times.
+        // A SeaweedFS vacuum sorts records by key and keeps their timestamps, but a volume that was never vacuumed is
+        // in timestamp order.
         if (generation.revision == 0 && replay.isAscending()) generation.order(AppendTimes.Order.EVERYWHERE);
         long modified = disk.modifiedEpochSeconds(files.dat());
         long latest = AppendTimes.latest(generation, lastEpochNanos, modified);
@@ -323,7 +325,7 @@ public final class VolumeOpener {
         return new Volume(context, files, generation, ttl, placement, info, writer, readOnly);
     }
 
-    /** When the last file was stored; the latest possible time if another program has sorted the records. */
+    /** Returns when the last file was stored, or the latest possible time if other software has sorted the records. */
     private static long lastStored(FileGeneration generation, IndexReplay replay, long modified) {
         boolean isKnown = generation.version == RecordVersion.V3 && replay.isAscending() && replay.lastFileEntry() != 0;
         if (!isKnown) return modified;
@@ -348,13 +350,13 @@ public final class VolumeOpener {
             return new TailRepair(disk, files, generation.dat, generation.idx, generation.version, replay)
                     .run(from, datBytes, lastEpochNanos);
         } catch (IOException failed) {
-            // The readable part is served all the same, because torn tails are common on a full disk.
+            // Serve the readable part anyway, because torn tails are common on a full disk.
             damaged(files.dat() + ": failed to repair the torn tail after offset " + from + " (" + failed.getMessage() + "); free up space or check the disk, then restart the server");
             return roundUp(generation.dat.size());
         }
     }
 
-    /** Checks the record that ends last; returns its time. */
+    /** Verifies the record that ends last and returns its timestamp. */
     private long check(FileGeneration generation, IndexReplay replay) throws IOException {
         if (replay.reachesBeyond()) {
             damaged(files.dat() + " at " + IndexEntry.offset(replay.beyondEntry()) + ": the record for key " + Long.toHexString(replay.beyondKey()) + " extends past the end of the file");

@@ -11,10 +11,7 @@ import dev.kelpfs.storage.needle.RecordVersion;
 import java.io.IOException;
 import java.util.Optional;
 
-/**
- * The records of a mounted volume as stored in its files, for other copies of it. Any thread may call any method; all
- * may block.
- */
+/** Gives other replicas access to a mounted volume's raw records. Thread-safe; all methods may block. */
 public final class VolumeRecords {
     private final Volume volume;
 
@@ -23,18 +20,18 @@ public final class VolumeRecords {
     }
 
     /**
-     * Returns what was appended after a given time, up to now, for copies that follow this one. After a vacuum of
-     * SeaweedFS the records are in the order of their keys; then the result begins at the first later record and may
-     * include earlier ones. A volume whose records have no times (versions 1 and 2) returns all of them.
+     * Returns everything appended after the given time, for replicas that tail this one. After a SeaweedFS vacuum the
+     * records are in key order, so the result starts at the first later record and may include earlier ones. Volumes
+     * without record timestamps (versions 1 and 2) return all records.
      *
-     * @param epochNanos append time in nanoseconds since the epoch; later records are returned
-     * @return empty if the volume was unmounted meanwhile; close it when its records are copied or sent
+     * @param epochNanos exclusive lower bound on the append time, in nanoseconds since the epoch
+     * @return the records, to be closed once they are copied or sent; empty if the volume was unmounted
      */
     public Optional<AppendedRecords> appendedAfter(long epochNanos) throws IOException {
         while (true) {
             if (!volume.isMounted()) return Optional.empty();
             AppendLog log = volume.log();
-            // Reads the end of the index first, so that the records of all counted rows are written.
+            // Read the end of the index first, so that the records of all counted rows are fully written.
             long rows = log.idxEnd() / IndexRow.BYTES;
             long end = log.datEnd();
             FileGeneration generation = log.generation;
@@ -44,12 +41,11 @@ public final class VolumeRecords {
     }
 
     /**
-     * Reads the whole record that starts at an offset of the data file; may block. For copies that compare their
-     * indexes.
+     * Reads the whole record at a data file offset, for replicas that compare indexes; may block.
      *
-     * @param bodyBytes length of its body; the negative one of a deletion's row counts as 0
-     * @return empty if the volume was unmounted meanwhile
-     * @throws DamagedRecordException if there is no such record, or its checksum fails
+     * @param bodyBytes the body length; a deletion row's negative length counts as 0
+     * @return empty if the volume was unmounted
+     * @throws CorruptRecordException if there is no such record or it fails its checksum
      */
     public Optional<RawRecord> recordAt(long offset, int bodyBytes) throws IOException {
         FileGeneration generation = volume.acquire();
@@ -63,9 +59,10 @@ public final class VolumeRecords {
     }
 
     /**
-     * Replaces a damaged record by that of another copy, durably.
+     * Durably replaces a corrupt record with one from another replica.
      *
-     * @return empty if the current record is intact, or the file was deleted or got another length; nothing is stored then
+     * @return empty, without storing anything, if the current record is intact or the file was deleted or changed
+     *     length
      */
     public Optional<AppendResult> restore(NeedleKey key, RawRecord record) throws IOException {
         return storeIf(entry -> IndexEntry.isLive(entry) && IndexEntry.bodyBytes(entry) == record.bodyBytes() && isDamaged(key, entry),
@@ -73,18 +70,18 @@ public final class VolumeRecords {
     }
 
     /**
-     * Stores a record of another copy, unless the file was changed after the index was read.
+     * Stores a record from another replica, unless the file has changed since the index was read.
      *
-     * @return empty if it was changed; nothing is stored then
+     * @return empty, without storing anything, if it has changed
      */
     public Optional<AppendResult> store(NeedleKey key, IndexState expected, RawRecord record) throws IOException {
         return storeIf(entry -> isCurrent(expected, entry), key, record, Durability.PROCESS_DEATH);
     }
 
     /**
-     * Deletes a file, unless it was changed after the index was read.
+     * Deletes a file, unless it has changed since the index was read.
      *
-     * @return empty if it was changed; nothing is deleted then
+     * @return empty, without deleting anything, if it has changed
      */
     public Optional<DeleteResult> delete(NeedleKey key, IndexState expected) throws IOException {
         boolean[] isOther = new boolean[1];
@@ -96,14 +93,14 @@ public final class VolumeRecords {
     }
 
     /**
-     * What an index had for a key when it was read.
+     * A key's index state at the time it was read.
      *
-     * @param revision how often the volume was vacuumed, modulo 65,536; a vacuum moves records
-     * @param entry see {@link IndexEntry}; one that is not live stands for any of these
+     * @param revision the compaction revision, modulo 65,536, since a vacuum moves records
+     * @param entry see {@link IndexEntry}; a deleted entry matches any other deleted entry
      */
     public record IndexState(int revision, long entry) {}
 
-    /** A condition on the entry of a key, checked under the write lock. */
+    /** A condition on a key's entry, evaluated under the write lock. */
     @FunctionalInterface
     private interface Condition {
         boolean holds(long entry) throws IOException;
@@ -139,9 +136,9 @@ public final class VolumeRecords {
     }
 
     /**
-     * When the last record was appended, in nanoseconds since the epoch; may block. This copy lacks what was written to
-     * another copy later. Versions 1 and 2 have no such times; for them it is the time when the data file was last
-     * written.
+     * Returns when the last record was appended, in nanoseconds since the epoch; may block. This replica lacks anything
+     * written to another replica after that. Versions 1 and 2 have no record timestamps, so the data file's
+     * modification time is returned instead.
      */
     public long lastAppendEpochNanos() throws IOException {
         FileGeneration generation = volume.version() == RecordVersion.V3 ? volume.acquire() : null;

@@ -12,9 +12,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The lock for writing new files for a volume, with what that needs: the files in use, which stay open until this is
- * closed, and the method that replaces them. The volume stays readable and writable meanwhile. Any thread may call the
- * methods, one at a time.
+ * A held rewrite lock on a volume. Provides the current files, which stay open until this is closed, and the method
+ * that replaces them. The volume remains readable and writable. May be used from any thread, but not concurrently.
  */
 public final class VolumeRewrite implements AutoCloseable {
     private final Volume volume;
@@ -30,10 +29,10 @@ public final class VolumeRewrite implements AutoCloseable {
     }
 
     /**
-     * The ends of the volume's files.
+     * The end offsets of the volume's files.
      *
-     * @param datEnd where the next record starts
-     * @param idxEnd where the next index row starts
+     * @param datEnd the offset of the next record
+     * @param idxEnd the offset of the next index row
      */
     public record Ends(long datEnd, long idxEnd) {}
 
@@ -53,17 +52,17 @@ public final class VolumeRewrite implements AutoCloseable {
         return context.disk();
     }
 
-    /** Data file in use. */
+    /** Returns the current data file. */
     public DiskFile dat() {
         return source.dat;
     }
 
-    /** Index file in use. */
+    /** Returns the current index file. */
     public DiskFile idx() {
         return source.idx;
     }
 
-    /** Index in use; it changes while the volume is written. */
+    /** Returns the current index, which changes as the volume is written. */
     public NeedleIndex index() {
         return source.index;
     }
@@ -72,21 +71,21 @@ public final class VolumeRewrite implements AutoCloseable {
         return source.version;
     }
 
-    /** Wall time in nanoseconds since the epoch. */
+    /** Returns the wall-clock time in nanoseconds since the epoch. */
     public long nowEpochNanos() {
         return EpochNanos.now(context.clock());
     }
 
-    /** The superblock of the new data file: that of the old one with the next revision. */
+    /** Returns the superblock for the new data file: the old one with the revision incremented. */
     public ByteBuffer newSuperblock() {
         return Superblock.vacuumed(source.version, volume.placement(), volume.ttl(), source.revision).encode();
     }
 
     /**
-     * Starts a search for records that the new files would lack although they are not dead.
+     * Starts a search for records that are not dead but would be missing from the new files.
      *
-     * @param ends of the files in use when the copy began
-     * @param reading called with the number of all bytes read
+     * @param ends the end offsets of the current files when the copy began
+     * @param readListener notified of all bytes read
      */
     public DroppedRecordCheck checkDroppedRecords(Ends ends, DroppedRecordCheck.Reading reading) throws IOException {
         long firstRecord = Superblock.read(source.dat, source.datPath).firstRecordAt(source.version);
@@ -94,14 +93,14 @@ public final class VolumeRewrite implements AutoCloseable {
                 firstRecord <= ends.datEnd() ? firstRecord : Superblock.BYTES, ends.datEnd(), reading);
     }
 
-    /** An empty index for the new files. */
+    /** Creates an empty index for the new files. */
     public RewrittenIndex newIndex() {
         return new RewrittenIndex(new NeedleIndex(context.random().nextLong()));
     }
 
     /**
-     * The ends of the files in use. All records before them are written and all their rows are in the index. Waits only
-     * for an append under way.
+     * Returns the end offsets of the current files. All records before them are fully written and indexed. Waits only
+     * for an append in progress.
      */
     public Ends ends() throws IOException {
         return withWriteLock(() -> {
@@ -110,20 +109,20 @@ public final class VolumeRewrite implements AutoCloseable {
         });
     }
 
-    /** Runs the work while no append or deletion can run. Keep it short. */
+    /** Runs the work with appends and deletions blocked. The work should be brief. */
     public <T> T withWriteLock(DiskWork<T> work) throws IOException {
         return volume.withWriteLock(work);
     }
 
-    /** Reads from the files in use, and reports device failures to the volume. */
+    /** Runs a read of the current files and reports any device failure to the volume. */
     public <T> T reading(DiskWork<T> work) throws IOException {
         return volume.guarded(work);
     }
 
     /**
-     * Replaces the files in use by the new ones, for all appends, deletions and look-ups that begin from now on;
-     * readers of the old files finish there. Call it under the write lock, when the files hold the same needles. The
-     * new files and the index belong to the volume afterwards.
+     * Switches all subsequent appends, deletions and lookups to the new files; in-flight reads finish on the old ones.
+     * The caller must hold the write lock, and both sets of files must hold the same needles. The volume takes
+     * ownership of the new files and index.
      */
     public void replace(DiskFile dat, DiskFile idx, RewrittenIndex index, Ends ends) {
         int revision = source.revision + 1 & 0xffff;

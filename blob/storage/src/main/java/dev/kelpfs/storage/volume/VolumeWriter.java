@@ -19,9 +19,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for writing and deleting (docs/protocol/disk-format.md, Writing to a volume, Deleting from a volume,
- * Appending a raw record). Used only under the write lock of the volume. With {@code mayBlock} false only memory is
- * read, and the result may be busy.
+ * Implements writes and deletions (docs/protocol/disk-format.md, Writing to a volume, Deleting from a volume, Appending
+ * a raw record). Used only under the volume's write lock. If {@code mayBlock} is false, only cached data is read and
+ * the result may be busy.
  */
 final class VolumeWriter {
     private final Ttl volumeTtl;
@@ -46,9 +46,9 @@ final class VolumeWriter {
         this.lastStoredEpochSeconds = storedEpochSeconds;
     }
 
-    /** Returns a writer that continues this one with other files that hold the same needles. */
+    /** Returns a writer that takes over from this one on new files that hold the same needles. */
     VolumeWriter continueWith(AppendLog nextLog, VolumeCounters nextCounters) {
-        // A vacuum also leaves out files whose time to live is over.
+        // The contents can differ, because a vacuum also drops files whose TTL has expired.
         boolean same = dataHashes.end() == log.datEnd() && nextCounters.live() == counters.live()
                 && nextCounters.hash() == counters.hash();
         DataHashes nextHashes = same ? dataHashes.movedTo(nextLog.datEnd()) : new DataHashes(0);
@@ -63,22 +63,22 @@ final class VolumeWriter {
         return counters;
     }
 
-    /** Any thread may ask. */
+    /** Returns the data hashes. May be called from any thread. */
     DataHashes dataHashes() {
         return dataHashes;
     }
 
-    /** A digest of the current content. Any thread may ask. */
+    /** Returns a digest of the current content. May be called from any thread. */
     VolumeDigest digest() {
         return new VolumeDigest(counters.live(), counters.hash(), dataHashes.all(log.datEnd()));
     }
 
-    /** When the data file was last written; any thread may ask. */
+    /** Returns when the data file was last written. May be called from any thread. */
     long lastWriteEpochSeconds() {
         return lastWriteEpochSeconds;
     }
 
-    /** When a file was last stored; any thread may ask. */
+    /** Returns when a file was last stored. May be called from any thread. */
     long lastStoredEpochSeconds() {
         return lastStoredEpochSeconds;
     }
@@ -91,7 +91,7 @@ final class VolumeWriter {
         long before = generation.index.find(keyBits);
         if (before != IndexEntry.ABSENT) {
             if (!prior.load(generation, keyBits, before, mayBlock)) return AppendResult.Busy.ANSWER;
-            // The time to live of the file starts again.
+            // A file with a TTL is always rewritten, which restarts its TTL.
             if (draft.ttl().isNone() && IndexEntry.isLive(before) && IndexEntry.bodyBytes(before) > 0) {
                 switch (prior.compareTo(draft, mayBlock)) {
                     case YES -> {
@@ -113,8 +113,8 @@ final class VolumeWriter {
     }
 
     /**
-     * Stores a record as another copy of the volume has it, whatever cookie the existing record of the key has. May
-     * block. The existing record may be damaged. Source: docs/protocol/disk-format.md, Appending a raw record.
+     * Stores a record from another replica, even if the key's existing record has a different cookie or is corrupt. May
+     * block. Source: docs/protocol/disk-format.md, Appending a raw record.
      */
     AppendResult append(NeedleKey key, RawRecord record) throws IOException {
         int dataBytes = record.metadata().dataBytes();
@@ -126,7 +126,7 @@ final class VolumeWriter {
         long nanos = now();
         AppendResult refusal = store(key.bits(), record.bodyBytes(), log.encoder.encode(record, key.bits(), nanos), nanos, checksum);
         if (refusal != null) return refusal;
-        // The checksum that was counted cannot be read any more.
+        // The checksum that was included in the hashes is no longer readable.
         if (replaces && !intact) dataHashes = new DataHashes(0);
         return new AppendResult.Stored(dataBytes, checksum, nanos);
     }
@@ -144,11 +144,11 @@ final class VolumeWriter {
         }
     }
 
-    /** Returns null if the record was stored. */
+    /** Stores a record. Returns null on success, otherwise the failure result. */
     private @Nullable AppendResult store(long keyBits, int bodyBytes, ByteBuffer[] record, long nanos, int checksum) throws IOException {
         FileGeneration generation = log.generation;
         long offset = log.datEnd();
-        // This applies to empty records too: their row would point to another record.
+        // This applies to empty records too, whose row would otherwise point to another record.
         if (offset >= IndexEntry.OFFSET_LIMIT_BYTES) {
             return new AppendResult.VolumeFull("the volume has reached " + offset + " bytes, the maximum that its index can address");
         }

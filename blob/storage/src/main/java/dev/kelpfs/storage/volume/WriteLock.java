@@ -3,25 +3,25 @@ package dev.kelpfs.storage.volume;
 import java.io.IOException;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The lock for every change of a volume's files. Safe for all threads. */
+/** The lock that guards all changes to a volume's files. Thread-safe. */
 final class WriteLock {
     /**
-     * About one microsecond. If the lock is held for longer, its holder has probably lost the processor, and spinning
-     * is useless.
+     * About one microsecond. A holder that takes longer has probably been descheduled, so further spinning is
+     * pointless.
      */
     private static final int MAX_SPINS = 20;
 
     private final ReentrantLock lock = new ReentrantLock();
 
     /**
-     * True while a thread waits in {@link #call}, for example to end a rewrite. Threads that must not wait then leave
-     * the lock to it.
+     * True while a thread waits in {@link #call}, for example to finish a rewrite. Non-blocking callers then yield the
+     * lock to it.
      */
     private volatile boolean reserved;
 
     /**
-     * Takes the lock if it is free or becomes free very soon. Waiting longer could keep the processor from the holder;
-     * the caller may try again after other work.
+     * Acquires the lock if it is free or becomes free after a brief spin. Spinning longer could starve the holder of
+     * CPU; the caller may retry after other work.
      */
     boolean tryLock() {
         if (reserved) return false;
@@ -48,7 +48,7 @@ final class WriteLock {
         return lock.isHeldByCurrentThread();
     }
 
-    /** Runs the work under the lock, before all tasks that wait in the {@link AppendQueue}. */
+    /** Runs the work under the lock, ahead of all tasks in the {@link AppendQueue}. */
     <T> T call(DiskWork<T> work) throws IOException {
         reserved = true;
         lock.lock();

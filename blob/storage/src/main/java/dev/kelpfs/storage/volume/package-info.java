@@ -1,13 +1,13 @@
 /**
- * One open volume: how it is opened, and how needles are found, appended and deleted. Start at
- * {@link dev.kelpfs.storage.volume.Volume}; {@link dev.kelpfs.storage.volume.VolumeOpener} opens one from its files,
+ * A single open volume: opening it, and finding, appending and deleting needles. Start at
+ * {@link dev.kelpfs.storage.volume.Volume}. {@link dev.kelpfs.storage.volume.VolumeOpener} opens one from its files,
  * which are described in {@code storage.files} and checked and repaired in {@code storage.repair}.
  *
- * <p>Rules for this package: to change a volume's files, hold its write lock; to read them, hold a
+ * <p>Invariants: changing a volume's files requires its write lock; reading them requires a reference to a
  * {@link dev.kelpfs.storage.volume.FileGeneration}; a record's index row is written before the append is acknowledged;
- * a record with an index row is never cut off.
+ * an indexed record is never truncated.
  *
- * <p>Source: docs/protocol/disk-format.md, Files of a volume, Opening a volume, Writing to a volume.
+ * <p>Source: docs/protocol/disk-format.md, Volume files, Opening a volume, Writing to a volume.
  */
 @NullMarked
 package dev.kelpfs.storage.volume;

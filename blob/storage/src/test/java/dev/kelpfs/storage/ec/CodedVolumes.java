@@ -27,10 +27,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 
-/** A disk with directories and volumes to code, for tests. */
+/** Test fixture: a disk with directories and volumes to erasure-code. */
 final class CodedVolumes {
     static final InstantSource CLOCK = InstantSource.fixed(Instant.ofEpochSecond(1_700_000_000));
-    /** So small that volumes of some kilobytes have rows of both kinds. */
+    /** Small enough that a volume of a few kilobytes has rows of both large and small blocks. */
     static final BlockSizes SMALL = new BlockSizes(4096, 512);
 
     final MemoryDisk disk = new MemoryDisk(CLOCK, 1L << 30);

@@ -39,14 +39,14 @@ class EcStoreTest {
 
     EcStoreTest() throws IOException {}
 
-    /** A volume of which all is in shards now, and what is in it. */
+    /** A fully erasure-coded volume and its contents. */
     private record Coded(EcStore store, EcVolume volume, Map<Long, byte[]> files) {}
 
     private Coded coded(int... sizes) throws IOException {
         Map<Long, byte[]> files = new TreeMap<>();
         Volume plain = volumes.create("7");
         for (int i = 0; i < sizes.length; i++) {
-            // Keys neither ascend nor are they signed.
+            // Keys are unordered and unsigned.
             long key = (i % 3 == 0 ? -1L - i : 1000L - i);
             byte[] content = seed.bytes(sizes[i]);
             files.put(key, content);
@@ -84,7 +84,10 @@ class EcStoreTest {
         }
     }
 
-    /** Around the ends of small blocks, rows of them, large blocks and rows of those; a record has 44 bytes beside its data. */
+    /**
+     * Uses sizes around the boundaries of small blocks, large blocks and rows of each; a record has 44 bytes of
+     * overhead.
+     */
     @ParameterizedTest
     @ValueSource(ints = {1, 456, 460, 468, 5060, 5068, 5076, 5084, 5200, 40_900, 40_908, 40_916, 40_924, 46_000, 81_868, 81_876, 90_000})
     void filesOfEveryLengthAreReadFromShards(int size) throws Exception {
@@ -115,7 +118,7 @@ class EcStoreTest {
         assertThat(coded.store.rebuild(SEVEN, false, () -> false)).isEqualTo(1);
     }
 
-    /** All 1470 of them. */
+    /** Covers all 1470 combinations. */
     @Test
     void everyLossOfUpToFourShardsIsRebuilt() throws Exception {
         Coded coded = coded(460, 1, 3000);
@@ -194,7 +197,7 @@ class EcStoreTest {
         assertAllReadable(plain, coded.files);
         assertThat(plain.find(new NeedleKey(999))).isInstanceOf(FindResult.Deleted.class);
         plain.unmount(true);
-        // The markers are in the data file, so that an index made of it alone knows them.
+        // The delete markers are in the data file, so an index rebuilt from that file alone includes them.
         volumes.disk.delete(DATA.resolve("7.idx"));
         plain = volumes.open("7");
         assertThat(plain.find(new NeedleKey(999))).isNotInstanceOf(FindResult.Hit.class);
@@ -252,7 +255,7 @@ class EcStoreTest {
         assertThat(volumes.disk.list(DATA)).isEmpty();
     }
 
-    /** A server was away while the volume was decoded, the file was stored again, and the volume was encoded anew. */
+    /** A server was offline while the volume was decoded, the file was stored again, and the volume was re-encoded. */
     @Test
     void deletionsFromAnEarlierEncodingAreNotTakenOver() throws Exception {
         Coded earlier = coded(10);

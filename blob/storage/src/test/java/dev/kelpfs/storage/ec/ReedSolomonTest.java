@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class ReedSolomonTest {
-    /** Multiplies in the field bit by bit, as the definition says. */
+    /** Multiplies two field elements bit by bit, following the definition. */
     private static int times(int one, int other) {
         int product = 0;
         for (int factor = one, left = other; left != 0; left >>= 1) {
@@ -30,7 +30,7 @@ class ReedSolomonTest {
         return parity;
     }
 
-    /** Three positions of the published vectors side by side. */
+    /** Combines three byte positions of the published test vectors. */
     @Test
     void parityIsThatOfTheFormat() {
         byte[][] data = bytes("0001ff", "010100", "020100", "030100", "040100", "050100", "060100", "070100", "080100", "090100");
@@ -47,7 +47,7 @@ class ReedSolomonTest {
             {0xbf, 0xd6, 0x62, 0x0a, 0x06, 0x6f, 0xdf, 0xb7, 0x05, 0x04},
             {0xd6, 0xbf, 0x0a, 0x62, 0x6f, 0x06, 0xb7, 0xdf, 0x04, 0x05}};
         SplittableRandom random = new SplittableRandom(11);
-        // Around the lengths at which a fast loop hands over to a slow one.
+        // Lengths around the points where the fast loop falls back to the slow one.
         for (int length : new int[] {1, 7, 8, 31, 32, 33, 2047, 2048, 2049, 5000}) {
             byte[][] data = new byte[10][length];
             for (byte[] shard : data) random.nextBytes(shard);
@@ -62,7 +62,7 @@ class ReedSolomonTest {
         }
     }
 
-    /** All 1471 ways to lose up to four shards of fourteen. */
+    /** Covers all 1471 ways to lose up to four of fourteen shards. */
     @Test
     void anyTenShardsGiveAllOthers() {
         int length = 40;

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A volume that SeaweedFS has coded, and the same one coded here. */
+/** Compares a volume erasure-coded by SeaweedFS with the same volume erasure-coded by Kelp. */
 class ReferenceShardsTest {
     private static final String ROOT = "/fixtures/storage/";
     private static final String BASE = "coded_29";

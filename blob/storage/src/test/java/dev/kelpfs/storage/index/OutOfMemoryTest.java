@@ -12,14 +12,17 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Every memory request of the index can fail. The index is then unchanged, and works again when there is memory. */
+/**
+ * Verifies that a failed allocation leaves the index unchanged, and that the index works again once memory is
+ * available.
+ */
 class OutOfMemoryTest {
-    /** Stands for an OutOfMemoryError, which would stop the test framework. */
+    /** Stands in for OutOfMemoryError, which would abort the test framework. */
     private static final class NoMemory extends Error {
         private static final long serialVersionUID = 1L;
     }
 
-    /** Refuses each request once. */
+    /** Fails each allocation once. */
     private static final class Scarce implements SegmentAllocator {
         private final Arena arena = Arena.ofAuto();
         private boolean refused;

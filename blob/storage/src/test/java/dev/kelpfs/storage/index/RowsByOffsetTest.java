@@ -29,7 +29,7 @@ class RowsByOffsetTest {
             List<Row> model = new ArrayList<>();
             ByteBuffer bytes = ByteBuffer.allocate((rows + 3) * IndexRow.BYTES);
             for (int i = 0; i < rows; i++) {
-                // Offsets up to the largest one, with duplicates, and some rows without an offset.
+                // Offsets range up to the maximum and include duplicates; some rows have no offset.
                 long units = sorted ? i : random.nextInt(4) == 0 ? random.nextLong(1L << 32) : random.nextLong(50);
                 long entry = IndexEntry.of(8 * units, random.nextInt(-1, 5));
                 long key = random.nextLong();

@@ -162,7 +162,7 @@ class GoldenRecordTest {
     @Test
     void everyFlippedBitOfDataOrLengthsIsNoticed() {
         byte[] good = hex(NAMED);
-        // Behind the data are flags, name, type and time, which no checksum protects.
+        // The data is followed by flags, name, MIME type and timestamp, which no checksum covers.
         for (int bit = 32; bit < 31 * 8; bit++) {
             byte[] bad = good.clone();
             bad[bit / 8] ^= (byte) (1 << bit % 8);

@@ -6,7 +6,7 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** How many threads the load of an index uses. */
+/** Tests how many threads are used to load an index. */
 class IndexReplayTest {
     @Test
     void aLongIndexTakesASecondThreadIfOneIsFree() {
@@ -19,7 +19,7 @@ class IndexReplayTest {
     @Timeout(60)
     void noLoadTakesASecondThreadWhileAnotherWaitsForItsFirst() throws InterruptedException {
         Semaphore free = new Semaphore(2);
-        // Requests more permits than exist, so that it waits although some are free.
+        // Requests more permits than exist, so that it blocks even though some are free.
         Thread waiting = Thread.ofPlatform().start(() -> free.acquireUninterruptibly(3));
         while (!free.hasQueuedThreads()) Thread.onSpinWait();
         assertThat(IndexReplay.takeThreads(free, 1_000_000)).isEqualTo(1);

@@ -40,8 +40,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Scrubs of a mounted volume whose files are damaged from outside. EngineAgainstMapTest checks that an intact volume
- * has no problems.
+ * Scrubs a mounted volume whose files were corrupted externally. EngineAgainstMapTest checks that an intact volume has
+ * no problems.
  */
 class ScrubTest {
     private static final Path DATA = Path.of("/data");
@@ -115,7 +115,7 @@ class ScrubTest {
         assertThat(scrub(ScrubDepth.RECORDS).problems()).isZero();
     }
 
-    /** Covers all bytes of the records that a checksum or the index protects. */
+    /** Covers every record byte that is protected by a checksum or the index. */
     @Test
     void everyProtectedBitOfTheDataIsRead() throws IOException {
         ByteBuffer idx = ByteBuffer.allocate(11 * IndexRow.BYTES);
@@ -136,7 +136,7 @@ class ScrubTest {
         assertThat(scrub(ScrubDepth.RECORDS).problems()).isZero();
     }
 
-    /** A missing row among the old ones: the others match, and without a scrub only a vacuum would notice. */
+    /** An old index row is missing. The other rows match, so without a scrub only a vacuum would detect it. */
     @Test
     void aRecordThatNoRowLeadsToIsFound() throws IOException {
         volume.unmount(true);
@@ -190,7 +190,7 @@ class ScrubTest {
         assertThat(scrub(ScrubDepth.INDEX).details()).anyMatch(detail -> detail.contains("invalid row for key"));
     }
 
-    /** Makes all kinds of changes to the volume during the pauses of the scrub. */
+    /** Modifies the volume in every possible way while the scrub is throttled. */
     @Test
     void writesReadsAndAVacuumContinueDuringAScrub() throws IOException {
         AtomicLong nanos = new AtomicLong();

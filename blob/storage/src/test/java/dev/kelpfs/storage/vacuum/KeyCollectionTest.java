@@ -23,7 +23,7 @@ class KeyCollectionTest {
         assertThat(keys.sorted()).hasValueSatisfying(all -> assertThat(all).containsExactly(expected.toArray(Long[]::new)));
     }
 
-    /** A vacuum that removed more than four million files had done its work, and said that it failed. */
+    /** Regression: a vacuum that removed more than four million files succeeded but reported a failure. */
     @Test
     void withTooManyItHasNone() {
         for (int i = 0; i <= MOST; i++) keys.add(i);

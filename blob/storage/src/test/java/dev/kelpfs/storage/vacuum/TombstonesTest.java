@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Vacuums remove deletions from the index; the tombstones keep them. */
+/** Verifies that tombstones retain the deletions that a vacuum removes from the index. */
 class TombstonesTest {
     private static final byte[] CONTENT = {1, 2, 3};
 

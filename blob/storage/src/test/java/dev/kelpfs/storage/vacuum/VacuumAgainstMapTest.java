@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares a volume with a map during random stores, overwrites, deletions, restarts and vacuums. Stores and deletions
- * also happen between any two records of a copy, between copy and commit, and while a disk failure stops the vacuum.
+ * Compares a volume with a map model under random writes, overwrites, deletes, restarts and vacuums. Writes and deletes
+ * also happen between any two copied records, between copy and commit, and while a disk failure aborts the vacuum.
  */
 class VacuumAgainstMapTest {
     private static final int SEQUENCES = 2_000;
@@ -53,7 +53,7 @@ class VacuumAgainstMapTest {
             volume = VacuumBench.create(disk);
         }
 
-        /** Faults hit only the files of the vacuum, and not while they replace the old ones. */
+        /** Injects faults only into the vacuum's files, and not while they are replacing the old ones. */
         private Fault fault(DiskCall call) {
             boolean writes = call.kind() == DiskCall.Kind.WRITE || call.kind() == DiskCall.Kind.SYNC;
             if (!faulty || !writes || !call.path().toString().contains(".cp") || random.nextInt(4) > 0) return Fault.NONE;

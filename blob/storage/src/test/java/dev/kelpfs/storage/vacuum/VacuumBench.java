@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Volumes for tests of vacuum: in memory, with a clock that the test moves. */
+/** Fixtures for vacuum tests: in-memory volumes with a manual clock. */
 final class VacuumBench {
     static final Path DATA = Path.of("/data");
     static final Path INDEX = Path.of("/index");
@@ -41,7 +41,7 @@ final class VacuumBench {
 
     private VacuumBench() {}
 
-    /** Wall time in seconds that a test may change. */
+    /** A wall clock, in seconds, that tests can adjust. */
     static final class Clock implements InstantSource {
         final AtomicLong seconds = new AtomicLong(START_SECONDS);
 
@@ -102,7 +102,7 @@ final class VacuumBench {
         return volume.delete(new NeedleKey(key), Optional.empty(), Durability.PROCESS_DEATH);
     }
 
-    /** The data of a live needle; empty if it is missing or deleted. */
+    /** Returns the data of a live needle, or empty if it is missing or deleted. */
     static Optional<byte[]> get(Volume volume, long key) throws IOException {
         if (!(volume.find(new NeedleKey(key)) instanceof FindResult.Hit hit)) return Optional.empty();
         try (hit) {
@@ -135,7 +135,7 @@ final class VacuumBench {
         }
     }
 
-    /** A disk with a volume that SeaweedFS has written. */
+    /** Returns a disk with a volume written by SeaweedFS. */
     static MemoryDisk fixture(String set, String base) throws IOException {
         MemoryDisk disk = disk();
         for (String suffix : List.of(".dat", ".idx", ".vif")) {

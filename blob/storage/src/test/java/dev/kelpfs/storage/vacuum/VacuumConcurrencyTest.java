@@ -43,8 +43,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Vacuums one volume again and again while several threads store, delete and read. Every writer has its own keys and
- * knows their content; readers take any key and check that the content is complete and not outdated.
+ * Vacuums one volume repeatedly while several threads write, delete and read. Each writer owns a set of keys and knows
+ * their content; readers pick any key and check that the content is complete and not stale.
  */
 @ExtendWith(TestDirectories.class)
 class VacuumConcurrencyTest {
@@ -54,7 +54,7 @@ class VacuumConcurrencyTest {
     private static final int READERS = 2;
     private static final int KEYS_EACH = 40;
 
-    /** The acknowledged version of each key, negated when it is deleted; changed only by its writer. */
+    /** The acknowledged version of each key, negated once deleted. Modified only by the key's writer. */
     private final AtomicLong[] acknowledged = new AtomicLong[WRITERS * KEYS_EACH];
     private final AtomicLong[] begun = new AtomicLong[WRITERS * KEYS_EACH];
     private final AtomicBoolean stop = new AtomicBoolean();
@@ -116,7 +116,7 @@ class VacuumConcurrencyTest {
         }
     }
 
-    /** Waits for some writes between the steps, which can otherwise end before the writers have run. */
+    /** Waits for some writes between the vacuum steps, which could otherwise finish before the writers run. */
     private void awaitWrites(long more) {
         long enough = writes.get() + more;
         while (writes.get() < enough && failure.get() == null) Thread.yield();
@@ -176,7 +176,7 @@ class VacuumConcurrencyTest {
         for (int slot = 0; slot < begun.length; slot++) check(volume, slot);
     }
 
-    /** The content must be what was acknowledged before the look-up, or a later write. */
+    /** Checks that the content is the version acknowledged before the lookup, or a later one. */
     private void check(Volume volume, int slot) throws IOException {
         long least = acknowledged[slot].get();
         FindResult found = volume.find(key(slot));

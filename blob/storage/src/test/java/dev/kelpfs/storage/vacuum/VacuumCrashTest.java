@@ -32,9 +32,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * A vacuum with changes before, during and after it, crashed at every call that changes or syncs something. After the
- * death of the process everything acknowledged must exist, after a power loss everything that a completed sync covered.
- * The unsynced changes that survive a power loss are enumerated or drawn at random.
+ * Runs a vacuum with changes before, during and after it, and crashes it at every mutating or syncing disk call. After
+ * a process crash, everything acknowledged must exist; after a power loss, everything covered by a completed sync. The
+ * unsynced changes that survive a power loss are enumerated or sampled at random.
  */
 class VacuumCrashTest {
     private static final int KEYS = 4;
@@ -43,7 +43,7 @@ class VacuumCrashTest {
     private static final VolumeFiles APART =
             new VolumeFiles(VacuumBench.FILES.name(), VacuumBench.DATA, VacuumBench.INDEX);
 
-    /** The contents that one key had; an empty value means that it was absent. */
+    /** The successive contents of one key; an empty value means that the key was absent. */
     private static final class KeyHistory {
         final List<Optional<byte[]>> versions = new ArrayList<>(List.of(Optional.empty()));
         int acknowledged;
@@ -55,9 +55,9 @@ class VacuumCrashTest {
         final Map<Long, KeyHistory> histories = new TreeMap<>();
         final FaultyDisk disk;
         private final SplittableRandom random;
-        /** Null after it was unmounted. */
+        /** Null once unmounted. */
         private @Nullable Volume volume;
-        /** Why the history ended early; null if it did not. */
+        /** The exception that ended the history early, or null. */
         private @Nullable Exception end;
 
         Run(long seed, VolumeFiles files, FaultPlan plan) throws IOException {
@@ -89,7 +89,7 @@ class VacuumCrashTest {
                 change();
             }
             change();
-            // Unmounted even if its last sync fails: then it serves no requests any more.
+            // The volume is unmounted even if its final sync fails, and no longer serves requests.
             Volume ending = volume;
             volume = null;
             ending.unmount(random.nextBoolean());
@@ -148,8 +148,7 @@ class VacuumCrashTest {
                 try {
                     found = VacuumBench.get(opened, each.getKey());
                 } catch (IOException damaged) {
-                    // Allowed for data that no sync covered: the damage is reported, and wrong bytes are never
-                    // returned.
+                    // Allowed for unsynced data: the corruption is reported, and wrong bytes are never returned.
                     assertThat(powerLoss && allowed.size() > 1).as("%s: key %d: %s", description, each.getKey(), damaged).isTrue();
                     continue;
                 }
@@ -234,7 +233,7 @@ class VacuumCrashTest {
         String description = "seed " + seed + ", call " + at + " fails";
         Run run = new Run(seed, files, call -> call.number() == at
                 ? new Fault.Fail(new IOException("planned"), 0) : Fault.NONE);
-        // Unless it was unmounted at its end, the volume must still return the right contents.
+        // Unless it was unmounted at the end, the volume must still return the correct contents.
         if (run.end != null && run.volume != null) run.check(run.volume, description, false);
         run.check(run.disk.afterProcessDeath(), files, description, false);
     }

@@ -44,8 +44,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Reads large files piece by piece, as for slow clients, while the volume is vacuumed and written. Every reader keeps
- * its file open over at least one replacement of the files, and must get the content at the time of the look-up.
+ * Reads large files in pieces, as for slow clients, while the volume is vacuumed and written to. Each reader keeps its
+ * file open across at least one file swap and must get the content as of its lookup.
  */
 @ExtendWith(TestDirectories.class)
 class VacuumPiecewiseReadTest {
@@ -123,7 +123,7 @@ class VacuumPiecewiseReadTest {
         });
     }
 
-    /** Makes a few changes, and no more until the next vacuum is committed. */
+    /** Makes a few changes, then waits until the next vacuum is committed. */
     private void write(Volume volume, SplittableRandom random) throws IOException {
         int revision = volume.numbers().revision();
         for (int i = 0; i < CHANGES_BETWEEN; i++) {
@@ -140,7 +140,7 @@ class VacuumPiecewiseReadTest {
         assertThat(volume.append(draft, Durability.PROCESS_DEATH)).isInstanceOf(AppendResult.Stored.class);
     }
 
-    /** Begins with its own seed, so that a reader can compute the rest. */
+    /** Generates content that starts with its seed, so that a reader can compute the rest. */
     private static byte[] content(int key, long version, int bytes) {
         byte[] data = new Seed(version ^ key).bytes(bytes);
         ByteBuffer.wrap(data).putLong(version);
@@ -151,7 +151,10 @@ class VacuumPiecewiseReadTest {
         check(volume, random.nextInt(1, KEYS + 1), random.nextInt(1, 100_000), random.nextInt(1, 3));
     }
 
-    /** Reads a file in pieces and waits, after the first one, until the volume's files were replaced so many times. */
+    /**
+     * Reads a file in pieces, pausing after the first until the volume's files have been swapped the given number of
+     * times.
+     */
     private void check(Volume volume, int key, int firstBytes, int swaps) throws IOException {
         if (!(volume.find(new NeedleKey(key)) instanceof FindResult.Hit hit)) return;
         try (hit) {
@@ -180,13 +183,13 @@ class VacuumPiecewiseReadTest {
         }
     }
 
-    /** Returns false if the test ends before. */
+    /** Waits for the given revision; returns false if the test ends first. */
     private boolean awaitSwaps(Volume volume, int revision) {
         long start = System.nanoTime();
         while ((volume.numbers().revision() - revision & 0xffff) > 0x7fff) {
             if (stop.get()) return false;
             if (System.nanoTime() - start > LIMIT_NANOS) throw new AssertionError("no vacuum was committed within a minute");
-            // Leaves the processors to the vacuum.
+            // Yield the CPU to the vacuum.
             LockSupport.parkNanos(100_000);
         }
         return true;

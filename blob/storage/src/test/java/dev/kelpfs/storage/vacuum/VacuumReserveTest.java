@@ -23,7 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A vacuum reserves the space for its copy before it writes anything, and keeps it. */
+/** Verifies that a vacuum reserves the space for its copy before writing anything, and keeps the reservation. */
 class VacuumReserveTest {
     private static final int KEYS = 30;
     private static final int DATA_BYTES = 100_000;
@@ -41,7 +41,7 @@ class VacuumReserveTest {
         return data;
     }
 
-    /** Fills the disk except for so many bytes. */
+    /** Fills the disk, leaving the given number of bytes free. */
     private static void leave(Disk disk, long bytes) throws IOException {
         long free = disk.space(VacuumBench.DATA).freeBytes();
         try (DiskFile others = disk.open(OTHERS, Open.CREATE)) {
@@ -100,7 +100,7 @@ class VacuumReserveTest {
         put(volume, KEYS + 1, data(1));
     }
 
-    /** A full disk is freed by deletions. */
+    /** Deleting files must be a way to free up a full disk. */
     @Test
     void deletedFilesNeedNoSpace() throws Exception {
         MemoryDisk memory = VacuumBench.disk(8_000_000);
@@ -120,7 +120,7 @@ class VacuumReserveTest {
         int[] times = {0};
         CompactResult compacted = VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {
             times[0]++;
-            takeAllBut(memory, 64_000); // for the index
+            takeAllBut(memory, 64_000); // Leaves space for the index.
         });
         assertThat(compacted).isInstanceOf(CompactResult.Compacted.class);
         assertThat(times[0]).as("other writers used space during the copy").isGreaterThan(1);

@@ -41,7 +41,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** The results of the steps of a vacuum, and what is left when they fail. */
+/** Tests the result of each vacuum step, and the state left behind when a step fails. */
 class VacuumStatesTest {
     private static final byte[] ONE = "one".getBytes(StandardCharsets.UTF_8);
     private static final byte[] TWO = "two".getBytes(StandardCharsets.UTF_8);
@@ -95,7 +95,7 @@ class VacuumStatesTest {
         assertThat(VACUUM.cleanup(volume)).isInstanceOf(CleanupResult.Committing.class);
     }
 
-    /** Two masters, or a master and a server whose disk is full, may vacuum a volume at the same time. */
+    /** Two masters, or a master and a server with a full disk, may vacuum a volume concurrently. */
     @Test
     void cleanupDoesNotEndTheVacuumOfSomebodyElse() throws Exception {
         Volume volume = filled(disk);
@@ -203,8 +203,8 @@ class VacuumStatesTest {
     void anUnreadableLiveRecordStopsItAndIsDroppedOnlyOnDemand() throws Exception {
         Volume volume = filled(disk);
         byte[] dat = bytes(disk, FILES.dat());
-        int record = 48; // header, body of 4 + 3 + 1 + 5, tail of 12, padding
-        int at = 8 + 6 * record + 20; // data of key 7
+        int record = 48; // Header, body of 4 + 3 + 1 + 5, tail of 12, padding.
+        int at = 8 + 6 * record + 20; // The data of key 7.
         assertThat(dat[at]).isEqualTo((byte) 'o');
         try (DiskFile file = disk.open(FILES.dat(), Open.READ_WRITE)) {
             file.write(ByteBuffer.wrap(new byte[] {'x'}), at);
@@ -279,7 +279,7 @@ class VacuumStatesTest {
     void timeToLive() throws Exception {
         VacuumBench.Clock clock = new VacuumBench.Clock();
         Volume volume = VacuumBench.create(disk, FILES, Ttl.parse("1h"), clock);
-        put(volume, 1, ONE); // inherits the volume's time to live of an hour
+        put(volume, 1, ONE); // Inherits the volume's TTL of one hour.
         volume.append(draft(2).ttl(Ttl.parse("3h")).lastModified(START_SECONDS).build(), Durability.PROCESS_DEATH);
         volume.append(draft(3).lastModified(START_SECONDS - 7200).build(), Durability.PROCESS_DEATH);
         volume.append(draft(4).lastModified(START_SECONDS + 3600).build(), Durability.PROCESS_DEATH);
@@ -300,7 +300,7 @@ class VacuumStatesTest {
         VacuumBench.Clock clock = new VacuumBench.Clock();
         Volume volume = VacuumBench.create(disk, FILES, Ttl.NONE, clock);
         volume.append(draft(1).ttl(Ttl.parse("5m")).lastModified(START_SECONDS).build(), Durability.PROCESS_DEATH);
-        volume.append(draft(2).ttl(Ttl.parse("5m")).build(), Durability.PROCESS_DEATH); // readers never see it expire
+        volume.append(draft(2).ttl(Ttl.parse("5m")).build(), Durability.PROCESS_DEATH); // Never expires for readers.
         put(volume, 3, ONE);
         clock.seconds.addAndGet(299);
         assertThat(copied(volume)).isEqualTo(3);
@@ -326,7 +326,7 @@ class VacuumStatesTest {
         AtomicLong nanos = new AtomicLong();
         Vacuum slow = new Vacuum(nanos::get, nanos::addAndGet);
         slow.compact(volume, CompactOptions.DEFAULT.atMost(100_000), NOBODY);
-        // Everything is read twice: to copy it and to check the copy.
+        // Everything is read twice: once to copy it and once to verify the copy.
         double seconds = 2.0 * volume.numbers().datBytes() / 100_000;
         assertThat(nanos.get() / 1e9).isBetween(seconds - 0.5, seconds + 0.5);
         nanos.set(0);
@@ -404,8 +404,8 @@ class VacuumStatesTest {
         goOn.countDown();
         assertThat(first.join(Duration.ofSeconds(60))).isTrue();
         assertThat(unmounting.join(Duration.ofSeconds(60))).isTrue();
-        // The compaction had not begun to copy when key 50 was stored, so it copies six needles unless the unmounting
-        // was faster.
+        // The compaction had not started copying when key 50 was stored, so it copies six needles unless the unmount
+        // wins the race.
         assertThat(result.get()).isIn(new CompactResult.Cancelled(), new CompactResult.Compacted(6, 0, 0, 8 + 6 * 48));
         assertThat(disk.list(VacuumBench.DATA)).containsExactly("7.dat", "7.idx", "7.vif");
         Volume opened = VacuumBench.open(disk);

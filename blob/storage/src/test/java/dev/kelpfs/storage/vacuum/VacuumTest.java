@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the files contain after a vacuum, and what it reads and writes for that. */
+/** Tests the file contents after a vacuum and the I/O that it performs. */
 class VacuumTest {
     private static final byte[] ONE = "one".getBytes(StandardCharsets.UTF_8);
     private static final byte[] TWO = "two, which is longer".getBytes(StandardCharsets.UTF_8);
@@ -162,7 +162,7 @@ class VacuumTest {
         assertThat(contents(volume, referenceDisk, files)).isEqualTo(before);
     }
 
-    /** Live records without checksum, time and padding, by key. */
+    /** Returns the live records by key, without checksum, timestamp and padding. */
     private static Map<Long, String> contents(Volume volume, MemoryDisk disk, VolumeFiles files) throws IOException {
         List<Long> keys = new ArrayList<>();
         try (DiskFile idx = disk.open(files.idx(), Open.READ)) {
@@ -241,7 +241,7 @@ class VacuumTest {
         assertThat(get(opened, 3)).hasValue(TWO);
     }
 
-    /** The old file is read once from start to end, and of dead records little more than the headers. */
+    /** The old file is read once, sequentially; for dead records, little more than the header is read. */
     @Test
     void onlyLiveRecordsAreRead() throws Exception {
         Volume volume = VacuumBench.create(disk);
@@ -293,8 +293,8 @@ class VacuumTest {
             public boolean isCancelled() {
                 try {
                     if (++asked[0] == 5) {
-                        delete(volume, 1); // copied already
-                        delete(volume, 9); // not yet
+                        delete(volume, 1); // Already copied.
+                        delete(volume, 9); // Not copied yet.
                         put(volume, 2, TWO);
                         put(volume, 8, TWO);
                         put(volume, 3, TWO);
@@ -337,7 +337,7 @@ class VacuumTest {
     @Test
     void emptyUploadsSurviveTheLossOfTheIndexAfterAVacuum() throws Exception {
         Volume volume = VacuumBench.create(disk);
-        // Stored in descending order of the keys.
+        // Store in descending key order.
         for (int key = 9; key >= 1; key--) put(volume, key, key % 2 == 0 ? ONE : new byte[0]);
         vacuum(volume);
         volume.unmount(true);

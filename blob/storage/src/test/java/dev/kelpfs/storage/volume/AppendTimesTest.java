@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Finding records that were appended after a given time. */
+/** Tests finding the records appended after a given time. */
 class AppendTimesTest {
     private static final long START = 1_700_000_000_000_000_000L;
     private static final Vacuum VACUUM = new Vacuum(() -> 0, _ -> {});
@@ -102,7 +102,7 @@ class AppendTimesTest {
             assertThat(records.end()).isLessThan(dat.length);
             assertThatIllegalArgumentException().isThrownBy(() -> records.read(ByteBuffer.allocate(8), records.from() - 8));
             assertThatIllegalArgumentException().isThrownBy(() -> records.read(ByteBuffer.allocate(1), records.end()));
-            // The files stay open under the reader.
+            // The files stay open while the reader uses them.
             volume.unmount(true);
             assertThat(records.read(ByteBuffer.allocate(8), records.from())).isPositive();
         }
@@ -155,7 +155,7 @@ class AppendTimesTest {
         byte[] idx = Volumes.bytes(disk, FILES.idx());
         ByteBuffer more = ByteBuffer.allocate(2 * idx.length);
         for (int row = 0; row < idx.length; row += IndexRow.BYTES) {
-            // A deletion of a key that never existed, as in a volume whose data are in a remote tier.
+            // A delete of a key that never existed, as in a volume whose data is in a remote tier.
             more.putLong(1_000 + row).putInt(0).putInt(-1);
             more.put(idx, row, IndexRow.BYTES);
         }

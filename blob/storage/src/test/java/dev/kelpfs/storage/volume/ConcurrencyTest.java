@@ -50,7 +50,7 @@ class ConcurrencyTest {
         return new VolumeContext(disk, InstantSource.fixed(Volumes.NOW), executor, new SplittableRandom(1));
     }
 
-    /** Counts how often files are closed. */
+    /** Counts file closes. */
     private static final class CountingFile extends ForwardingFile {
         private final AtomicInteger closed;
 
@@ -66,7 +66,7 @@ class ConcurrencyTest {
         }
     }
 
-    /** The kernel frees the space of a large file when it is closed for the last time, which stops an event loop for a second. */
+    /** The kernel frees a large file's space on the last close, which can stall an event loop for a second. */
     @Test
     void aReaderNeverWaitsForTheFilesToClose() throws Exception {
         Queue<Runnable> queued = new ArrayDeque<>();
@@ -84,8 +84,8 @@ class ConcurrencyTest {
     }
 
     /**
-     * Readers keep needles open while the volume is unmounted and other files are opened at once, which get the same
-     * descriptor numbers. A reader must get its own bytes or an error that the volume is unmounted.
+     * Readers keep needles open while the volume is unmounted and other files are opened immediately afterwards,
+     * reusing the same file descriptors. A reader must get either the correct bytes or an "unmounted" error.
      */
     @Test
     void readersFinishAfterAnUnmount() throws Exception {

@@ -31,14 +31,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Small histories of one volume (stores, deletions, vacuums, restarts, a lost index) crashed at every call that changes
- * or syncs something, also during the repair of an earlier crash. After the death of the process everything
- * acknowledged must exist, after a power loss everything that a completed sync covered, and never any other content.
+ * Crashes short histories of one volume (writes, deletes, vacuums, restarts, a lost index) at every mutating or syncing
+ * disk call, including during recovery from an earlier crash. After a process crash, everything acknowledged must
+ * exist; after a power loss, everything covered by a completed sync. No other content may ever appear.
  */
 class CrashEnumerationTest {
     /**
-     * Most power losses that are tried at one point of a history of several steps. Histories of one step cover the
-     * others.
+     * Maximum number of power-loss outcomes tried at each point of a multi-step history. Single-step histories cover
+     * the rest.
      */
     private static final int MAX_LOSSES = 600;
 
@@ -61,7 +61,7 @@ class CrashEnumerationTest {
         counted("after a process crash", done, 300, 60_000);
     }
 
-    // Every number of bytes if the record is small, as nearly all are here.
+    // Try every byte count if the record is small, as nearly all are here.
     private static int[] bytesDone(DiskCall call) {
         int bytes = (int) call.bytes();
         if (bytes <= 100) return IntStream.rangeClosed(0, bytes).toArray();
@@ -87,7 +87,7 @@ class CrashEnumerationTest {
         counted("after a power loss, enumerated", done, 120, 100_000);
     }
 
-    /** Steps that copy and rename files, one at a time, so that every possible loss can be tried. */
+    /** Runs the steps that copy and rename files one at a time, so that every possible loss can be tried. */
     @Test
     void everyPossiblePowerLossOfAVacuumOrIndexRebuild() throws IOException {
         List<Step> changes = List.of(new Step.Store(1, new byte[] {1, 2, 3, 4}, false, Durability.PROCESS_DEATH),
@@ -167,7 +167,7 @@ class CrashEnumerationTest {
         counted("after a power loss, sampled", done, 1_000, 40_000);
     }
 
-    /** With such a disk only two things are certain: no wrong bytes are returned, and the volume opens. */
+    /** Such a disk leaves only two guarantees: no wrong bytes are returned, and the volume opens. */
     @Test
     void aDiskThatIgnoresSyncsLosesDataButReturnsNoneThatIsWrong() {
         long done = SeededRounds.run("syncs that lie", 500, seed -> {
@@ -186,7 +186,7 @@ class CrashEnumerationTest {
                 try {
                     run.checkPowerLoss(left, "loss " + i);
                 } catch (RefusedVolumeException refused) {
-                    // The superblock of a vacuumed volume was never on the disk.
+                    // The superblock of a vacuumed volume never reached the disk.
                     assertThat(refused).hasMessageContaining(".dat");
                 }
                 states.incrementAndGet();
@@ -214,7 +214,7 @@ class CrashEnumerationTest {
                     String description = "crash in call " + crash + ", loss " + number;
                     MemoryDisk left = disk.afterPowerLoss(losses);
                     Optional<byte[]> before = content(left);
-                    // A removed volume may still exist completely, but never partially.
+                    // A removed volume may still exist in full, but never partially.
                     if (before.isPresent()) assertThat(before).as(description).hasValue(new byte[] {1, 2, 3});
                     VolumeRemoval.removeAll(left, Volumes.FILES);
                     Volume again = Volumes.create(left);
@@ -223,7 +223,7 @@ class CrashEnumerationTest {
                     again.unmount(true);
                     states.incrementAndGet();
                 } while (losses.next() && ++number < MAX_LOSSES);
-                // Repeating a creation without a removal must succeed too.
+                // Creating the volume again without removing it first must also succeed.
                 MemoryDisk left = disk.afterPowerLoss(PowerLossChoices.random(seed.random()));
                 VolumeOpener.create(Volumes.context(left), Volumes.FILES, ReplicaPlacement.SINGLE, Ttl.NONE, 0).unmount(true);
                 if (!disk.hasCrashed()) return;

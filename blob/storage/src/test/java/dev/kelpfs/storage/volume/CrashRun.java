@@ -25,14 +25,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One run of a script on a disk with planned faults, until it ends or the process dies, and the contents that are
+ * Runs a script on a disk with planned faults until it finishes or the process dies, and tracks which contents are
  * allowed on the disk afterwards.
  */
 final class CrashRun {
     private static final Vacuum VACUUM = new Vacuum(() -> 0, _ -> {});
     private static final Scrub SCRUB = new Scrub(() -> 0, _ -> {});
 
-    /** The contents that one key had; an empty value means that it was absent. */
+    /** The successive contents of one key; an empty value means that the key was absent. */
     private static final class KeyHistory {
         final List<Optional<byte[]>> versions = new ArrayList<>();
         int acknowledged;
@@ -45,7 +45,7 @@ final class CrashRun {
 
     final CrashScript script;
     final FaultyDisk disk;
-    /** The calls in their order. */
+    /** The disk calls, in order. */
     final List<DiskCall> calls = new ArrayList<>();
     private final Map<Long, KeyHistory> histories = new TreeMap<>();
     private boolean syncsLie;
@@ -123,7 +123,7 @@ final class CrashRun {
         histories.values().forEach(each -> each.durable = each.acknowledged);
     }
 
-    /** Opens the files after the death of a process: everything acknowledged must exist, and nothing else. */
+    /** Opens the files after a process crash: everything acknowledged must exist, and nothing else. */
     void checkProcessDeath(Disk left, String description) throws IOException {
         Volume opened = Volumes.open(left, script.files());
         assertThat(opened.readOnly().reasons()).as(description).isEmpty();
@@ -139,8 +139,8 @@ final class CrashRun {
     }
 
     /**
-     * Opens the files after a power loss: everything that a completed sync covered must exist, and nothing that was
-     * never stored.
+     * Opens the files after a power loss: everything covered by a completed sync must exist, and nothing that was never
+     * written.
      */
     void checkPowerLoss(Disk left, String description) throws IOException {
         Volume opened = Volumes.open(left, script.files());
@@ -164,20 +164,20 @@ final class CrashRun {
             KeyHistory history = each.getValue();
             int least = syncsLie ? 0 : powerLoss ? history.durable : history.acknowledged;
             List<Optional<byte[]>> allowed = new ArrayList<>(history.versions.subList(least, history.versions.size()));
-            // Older content can be lost too then: a vacuum has replaced it by files that were never written to the
-            // device.
+            // In that case older content can be lost too: a vacuum may have replaced it with files that never reached
+            // the device.
             if (syncsLie) allowed.add(Optional.empty());
             Optional<byte[]> found;
             try {
                 found = Volumes.get(opened, each.getKey());
             } catch (IOException damaged) {
-                // Allowed for data that no sync covered: the damage is reported, and wrong bytes are never returned.
+                // Allowed for unsynced data: the corruption is reported, and wrong bytes are never returned.
                 assertThat(powerLoss && allowed.size() > 1).as("%s: key %d: %s", description, each.getKey(), damaged).isTrue();
                 continue;
             }
             boolean right = allowed.stream().anyMatch(version -> version.isPresent() == found.isPresent()
                     && (version.isEmpty() || Arrays.equals(version.get(), found.get())));
-            // Checked first, because building the message takes longer than everything else.
+            // Check first, because building the message dominates the run time.
             if (!right) throw new AssertionError(description + ": key " + each.getKey() + " is " + found.map(Arrays::toString));
         }
     }

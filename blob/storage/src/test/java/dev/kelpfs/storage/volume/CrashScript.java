@@ -15,15 +15,15 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The steps done to one volume before and during a crash, on a few keys, drawn from a seed.
+ * The steps applied to a few keys of one volume before and during a crash, generated from a seed.
  *
- * @param version of the volume's records
- * @param files its paths; the index may have a directory of its own
+ * @param version the volume's record version
+ * @param files the volume's paths; the index may be in a separate directory
  */
 record CrashScript(RecordVersion version, VolumeFiles files, List<Step> steps) {
     static final int KEYS = 3;
 
-    /** Number of keys that have content before the script begins. */
+    /** Number of keys that have content before the script starts. */
     static final int KEYS_BEFORE = 2;
 
     private static final Map<Place, Map<Path, byte[]>> BEFORE = new ConcurrentHashMap<>();
@@ -32,7 +32,11 @@ record CrashScript(RecordVersion version, VolumeFiles files, List<Step> steps) {
 
     /** One step of a script. */
     sealed interface Step {
-        /** @param raw appended as a record of another copy of the volume */
+        /**
+         * Writes a key.
+         *
+         * @param raw whether to append it as a raw record from another replica
+         */
         record Store(long key, byte[] data, boolean raw, Durability durability) implements Step {
             @Override
             public String toString() {
@@ -43,17 +47,21 @@ record CrashScript(RecordVersion version, VolumeFiles files, List<Step> steps) {
 
         record Delete(long key, Durability durability) implements Step {}
 
-        /** Compacts, makes the changes, and commits. */
+        /** Compacts, applies the changes, and commits. */
         record Vacuum(List<Step> changes) implements Step {}
 
-        /** Unmounts the volume and opens it again. */
+        /** Unmounts and reopens the volume. */
         record Reopen(boolean synced) implements Step {}
 
         /** Like {@link Reopen}, but the index file is lost in between. */
         record LoseIndex() implements Step {}
     }
 
-    /** @param changesOnly only stores and deletions */
+    /**
+     * Generates a random script.
+     *
+     * @param changesOnly whether to generate only writes and deletes
+     */
     static CrashScript draw(SplittableRandom random, int count, boolean changesOnly) {
         RecordVersion version = RecordVersion.of(Math.min(3, random.nextInt(1, 6))).orElseThrow();
         Path index = random.nextInt(4) == 0 ? Path.of("/index") : Volumes.DATA;
@@ -80,20 +88,20 @@ record CrashScript(RecordVersion version, VolumeFiles files, List<Step> steps) {
         Durability durability = random.nextInt(3) == 0 ? Durability.POWER_LOSS : Durability.PROCESS_DEATH;
         if (random.nextInt(3) == 0) return new Step.Delete(key, durability);
         boolean raw = random.nextInt(4) == 0;
-        // An equal content is not written again, but must be durable if that is requested.
+        // Identical content is not rewritten, but must still be made durable on request.
         if (random.nextInt(6) == 0) return new Step.Store(key, before(key), raw, durability);
-        // In version 1 the torn header of a record of 1 to 3 bytes looks like that of an empty file of SeaweedFS.
+        // In version 1, the torn header of a record with 1 to 3 bytes looks like that of an empty SeaweedFS file.
         byte[] data = new byte[random.nextInt(4) == 0 ? 0 : random.nextInt(4, 60)];
         random.nextBytes(data);
         return new Step.Store(key, data, raw, durability);
     }
 
-    /** The content of a key before the script begins. */
+    /** Returns the content of a key before the script starts. */
     static byte[] before(long key) {
         return ("content of " + key + " before").getBytes(StandardCharsets.UTF_8);
     }
 
-    /** A disk with the initial volume, which is the same for all scripts with the same version and paths. */
+    /** Returns a disk with the initial volume, which is identical for all scripts with the same version and paths. */
     MemoryDisk disk() throws IOException {
         Place place = new Place(version, files);
         Map<Path, byte[]> known = BEFORE.get(place);

@@ -11,7 +11,10 @@ import java.nio.ByteBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The reason why a damaged volume is read-only names file, offset and key, and refused writes report it. */
+/**
+ * Verifies that a corrupt volume's read-only reason includes the file, offset and key, and that rejected writes report
+ * it.
+ */
 class DamageReasonTest {
     private static final int KEY_AT = 4;
     private static final int BODY_BYTES_AT = 12;

@@ -28,16 +28,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Changes every bit of a small volume's files, and truncates index and info file. No content may ever be returned that
- * was not stored under the key, and the damage must not spread beyond its record or row, neither by further writes nor
- * by a vacuum.
+ * Flips every bit of a small volume's files, and truncates its index and info file. A read must never return content
+ * that was not stored under the key, and the corruption must not spread beyond its record or row through later writes
+ * or a vacuum.
  */
 class DamageTest {
     private static final int[] FLIPS = {1, 2, 4, 8, 0x10, 0x20, 0x40, 0x80, 0xff};
     private static final long NEW_KEY = 99;
     private static final Vacuum VACUUM = new Vacuum(() -> 0, _ -> {});
 
-    /** All contents that each key had. */
+    /** The successive contents of each key. */
     private final Map<Long, List<Optional<byte[]>>> histories = new TreeMap<>();
     private byte[] dat;
     private byte[] idx;
@@ -80,7 +80,8 @@ class DamageTest {
             for (int flip : FLIPS) {
                 byte[] bad = dat.clone();
                 bad[at] ^= (byte) flip;
-                // If record and row have different keys, neither may be readable; no content may be lost or changed.
+                // If the record and the row disagree on the key, both keys may become unreadable, but no content may be
+                // lost or changed.
                 check("byte " + at + " of .dat ^ " + flip, bad, idx, vif, 2);
             }
         }
@@ -127,7 +128,7 @@ class DamageTest {
         }
     }
 
-    /** Damage in rows that are not compared with their records at the start is noticed late, or never. */
+    /** Corruption in rows that are not checked against their records at startup is detected late or never. */
     @Test
     void aDamagedOldRowAffectsOnlyItsKeyAndARebuildRepairsIt() throws IOException {
         MemoryDisk disk = Volumes.disk();
@@ -152,7 +153,7 @@ class DamageTest {
                         wrong.add(key);
                     }
                 }
-                // The key of the row, and the one that it contains now.
+                // The row's original key, and the key that it now contains.
                 long named = ByteBuffer.wrap(bad).getLong(5 * IndexRow.BYTES);
                 assertThat(Set.of(6L, named == 6 ? 0 : named)).as("byte %d ^ %d", at, flip).containsAll(wrong);
                 opened.unmount(false);
@@ -169,7 +170,7 @@ class DamageTest {
         try {
             volume = Volumes.open(disk);
         } catch (RefusedVolumeException refused) {
-            // Superblock and info file affect the whole volume; the message names the file.
+            // The superblock and info file affect the whole volume; the message identifies the file.
             assertThat(refused.getMessage()).as(description).contains("/data/7.");
             assertThat(description).containsAnyOf("byte 0 of .dat", ".vif");
             return;
@@ -211,7 +212,7 @@ class DamageTest {
         assertThat(failed).as("%s: failed reads", description).isLessThanOrEqualTo(mayFail);
     }
 
-    /** Returns the content of a key and checks that it had this content once, or none. */
+    /** Returns the content of a key, after checking that it is absent or was once stored under that key. */
     private Optional<byte[]> allowed(Volume volume, long key, String description) throws IOException {
         Optional<byte[]> found = Volumes.get(volume, key);
         if (found.isPresent()) {

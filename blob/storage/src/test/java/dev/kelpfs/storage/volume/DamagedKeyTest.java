@@ -29,14 +29,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Damages the key in the header of a record, which no checksum protects, in every bit and to every other key of the
- * volume. The file of this record cannot be read then, and all others keep their contents. This holds after a start,
- * after the server or a tool has rebuilt the index, and after a vacuum, which reports the damaged file and drops no
- * other.
+ * Corrupts the key in a record header, which no checksum covers, by flipping each bit and by substituting every other
+ * key in the volume. That record's file becomes unreadable, and all others keep their contents. This holds after
+ * startup, after the server or a tool rebuilds the index, and after a vacuum, which reports the corrupt file and drops
+ * no others.
  */
 class DamagedKeyTest {
     private static final int KEYS = 6;
-    /** More rows than are compared with their records at opening. */
+    /** Exceeds the number of rows that are checked against their records on open. */
     private static final int RECENT = 140;
     private static final Vacuum VACUUM = new Vacuum(() -> 0, _ -> {});
 
@@ -65,7 +65,7 @@ class DamagedKeyTest {
         vif = Volumes.bytes(disk, Volumes.FILES.vif());
     }
 
-    /** Every file has its own cookie, as if a master had assigned it. */
+    /** Returns a distinct cookie for each file, as if a master had assigned it. */
     private static int cookie(long key) {
         return Long.hashCode(key * 0x9e3779b97f4a7c15L);
     }
@@ -129,7 +129,7 @@ class DamagedKeyTest {
             check(disk, lost, description + ", fixed twice");
             vacuum(disk, lost, description + ", fixed and vacuumed");
 
-            // A row of zeros, as after a power loss, makes the server rebuild the index.
+            // An all-zero row, as left by a power loss, makes the server rebuild the index.
             disk = disk(bad, Arrays.copyOf(idx, idx.length + IndexRow.BYTES));
             Volume volume = Volumes.open(disk);
             if (missed) assertThat(volume.readOnly().reasons()).as(description).containsOnlyKeys(ReadOnlyCause.DAMAGED);
@@ -138,7 +138,7 @@ class DamagedKeyTest {
         });
     }
 
-    /** The opposite case: the record is valid, and its cookie shows which key it belongs to. */
+    /** The opposite case: the record is valid, and its cookie identifies the key that it belongs to. */
     @ParameterizedTest
     @CsvSource({"V1, false", "V2, false", "V3, false", "V1, true", "V2, true", "V3, true"})
     void aRowThatNamesAnotherFileCostsNeitherOfThem(RecordVersion version, boolean old) throws IOException {
@@ -171,7 +171,10 @@ class DamagedKeyTest {
         }
     }
 
-    /** Opens the volume without rebuilding its index: known damage must not cause a rebuild at each start. */
+    /**
+     * Opens the volume and checks that the index is not rebuilt: known corruption must not trigger a rebuild on every
+     * start.
+     */
     private void check(MemoryDisk disk, Optional<Long> lost, String description) throws IOException {
         Volume volume = Volumes.open(new ForwardingDisk(disk) {
             @Override

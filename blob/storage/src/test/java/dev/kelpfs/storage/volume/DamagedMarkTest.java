@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever byte of its info file is damaged, a volume that was marked read-only never becomes writable. */
+/** Verifies that a volume marked read-only never becomes writable, whichever byte of its info file is corrupted. */
 class DamagedMarkTest {
     private static final int[] FLIPS = {1, 2, 4, 8, 0x10, 0x20, 0x40, 0x80, 0xff};
 
@@ -49,8 +49,7 @@ class DamagedMarkTest {
         volume.markReadOnly(canDelete, true);
         volume.unmount(true);
         String plain = new String(Volumes.bytes(disk, FILES.vif()), StandardCharsets.UTF_8);
-        // SeaweedFS sometimes writes two blanks after the names, and some of its releases write everything on one
-        // line.
+        // SeaweedFS sometimes writes two spaces after field names, and some releases write everything on one line.
         byte[] marked = (ofTheReference ? plain.replace("\": ", "\":  ") : plain.replaceAll("\\s+", "")).getBytes(StandardCharsets.UTF_8);
         assertThat(opened(marked).reasons()).hasSize(1);
         int refused = 0;
@@ -62,10 +61,10 @@ class DamagedMarkTest {
                 try {
                     ReadOnlyState state = opened(bad);
                     assertThat(state.isWritable()).as(description).isFalse();
-                    // If deletions were not allowed, they still are not.
+                    // If deletes were disallowed, they must stay disallowed.
                     if (!canDelete) assertThat(state.deleteRefusal()).as(description).isPresent();
                 } catch (RefusedVolumeException other) {
-                    // Offsets of another length.
+                    // The flip changed the offset size.
                     refused++;
                 }
             }
@@ -84,7 +83,7 @@ class DamagedMarkTest {
         assertThat(state.writeRefusal().orElseThrow()).contains("/data/7.vif", "readOnlx", "unknown", "missing fields readOnly");
     }
 
-    /** Files of older and newer releases of SeaweedFS, with fewer, more or renamed members. */
+    /** Covers files from older and newer SeaweedFS releases, with missing, extra or renamed fields. */
     @ParameterizedTest
     @ValueSource(strings = {
         "{}",

@@ -16,7 +16,7 @@ class DataHashScanTest {
 
     private final AtomicLong nanos = new AtomicLong();
 
-    /** A slow scan in the background, and one that an administrator waits for, must not count files twice. */
+    /** A slow background scan and a concurrent on-demand scan must not count files twice. */
     @Test
     void twoScansAtOnceFindTheHashOfOne() throws IOException {
         MemoryDisk disk = Volumes.disk();

@@ -27,13 +27,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Cuts the data file off at every byte, with a complete index. Each key has its last content, or cannot be read because
- * that is lost. Older contents never come back, not even after a vacuum or a restart.
+ * Truncates the data file at every byte while the index stays complete. Each key either has its latest content or is
+ * unreadable because that content was lost. Older contents never reappear, even after a vacuum or restart.
  */
 class DataTruncationTest {
     private static final Vacuum VACUUM = new Vacuum(() -> 0, _ -> {});
 
-    /** The place of a record according to the last row of its key. */
+    /** The location of a record according to its key's last row. */
     private record Place(long offset, long end, boolean live) {}
 
     private final Map<Long, Optional<byte[]>> newest = new TreeMap<>();
@@ -184,7 +184,7 @@ class DataTruncationTest {
         opened.unmount(true);
     }
 
-    /** Checks that each key has its newest content, or reports that its record is incomplete. */
+    /** Checks that each key either has its latest content or fails with an incomplete record. */
     private void contents(Volume volume, String description, int length) throws IOException {
         for (long key : newest.keySet()) {
             Place place = places.get(key);

@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Changes acknowledged as safe from power loss, on a disk that then loses everything unsynced. */
+/** Tests changes acknowledged as durable against power loss, on a disk that then loses everything unsynced. */
 class DurabilityTest {
     private static final byte[] HELLO = "hello world".getBytes(StandardCharsets.UTF_8);
     private static final byte[] NOTHING = {};

@@ -40,9 +40,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares volumes of every record version with a map during random stores, overwrites, deletions, vacuums and
- * restarts. In some runs calls of the disk fail (writes after any number of bytes, syncs, renames, creations), or the
- * disk is too small.
+ * Compares volumes of every record version with a map model under random writes, overwrites, deletes, vacuums and
+ * restarts. In some runs, disk calls fail (writes after any number of bytes, syncs, renames, creates) or the disk is
+ * too small.
  */
 class EngineAgainstMapTest {
     private static final int SEQUENCES = 100_000;
@@ -81,7 +81,7 @@ class EngineAgainstMapTest {
         private final Map<Long, Integer> cookies = new TreeMap<>();
         /** Deleted keys that may or may not still be in the index. */
         private final Set<Long> forgotten = new HashSet<>();
-        /** The other possible content of a key after a failed call. */
+        /** The alternative content that a key may have after a failed call. */
         private final Map<Long, Optional<Value>> alternatives = new TreeMap<>();
         private boolean faulty;
         private boolean faultOccurred;
@@ -138,7 +138,7 @@ class EngineAgainstMapTest {
         }
 
         /**
-         * After a permanent failure everything stays readable, writes are refused, and a restart repairs the volume.
+         * After a permanent failure, everything stays readable, writes are rejected, and a restart repairs the volume.
          */
         private void readOnly() throws IOException {
             permanentFailures.incrementAndGet();
@@ -148,7 +148,7 @@ class EngineAgainstMapTest {
                     .isInstanceOf(DeleteResult.ReadOnly.class);
             volume.unmount(false);
             volume = Volumes.open(disk, files);
-            // A torn tail must be kept in a file, which takes space.
+            // A torn tail must be saved to a file, which takes space.
             if (!small) assertThat(volume.readOnly().reasons()).isEmpty();
             checkAll();
         }
@@ -157,7 +157,7 @@ class EngineAgainstMapTest {
             long key = random.nextLong(1, KEYS + 1);
             int cookie = random.nextInt(2);
             byte[] data = new byte[random.nextInt(8) == 0 ? 0 : random.nextInt(1, 300)];
-            if (random.nextInt(5) > 0) random.nextBytes(data); // else zeros, which may be stored already
+            if (random.nextInt(5) > 0) random.nextBytes(data); // Otherwise all zeros, which may match the stored content.
             boolean inline = random.nextBoolean();
             Value before = model.get(key);
             Value after = new Value(cookie, data);
@@ -193,11 +193,11 @@ class EngineAgainstMapTest {
             }
         }
 
-        /** A record from another copy replaces any existing one. */
+        /** Appends a raw record from another replica, which replaces any existing one. */
         private void storeRaw() throws IOException {
             long key = random.nextLong(1, KEYS + 1);
-            // After a fault the cookie must not change, because a half-stored record with another cookie could not be
-            // recognised by its content.
+            // Keep the cookie unchanged under faults: a partially stored record with a different cookie could not be
+            // recognized by its content.
             int cookie = faulty ? cookies.getOrDefault(key, 0) : random.nextInt(2);
             Value after = new Value(cookie, new byte[random.nextInt(20)]);
             RawRecord record = Volumes.raw(volume.version(), Volumes.draft(key, after.cookie(), after.data()));
@@ -302,7 +302,7 @@ class EngineAgainstMapTest {
             for (long key = 1; key <= KEYS; key++) checkOne(key);
         }
 
-        /** Copies with the same data must have the same hash, whatever has happened to them. */
+        /** Checks the data hash: replicas with the same data must have the same hash, regardless of their history. */
         private void checkDataHash() throws IOException {
             if (!alternatives.isEmpty()) return;
             if (random.nextInt(8) == 0) assertThat(DataHashScan.complete(volume, UNLIMITED)).isTrue();
@@ -328,7 +328,7 @@ class EngineAgainstMapTest {
                 }
                 return;
             }
-            // Checked first, because building the message takes longer than everything else.
+            // Check first, because building the message dominates the run time.
             if (!agree(found, model.get(key))) throw new AssertionError("key " + key + " is " + found.map(Arrays::toString));
         }
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Volumes written by SeaweedFS, and the responses of its server for every file in them. */
+/** Tests volumes written by SeaweedFS against its server's recorded responses for every file in them. */
 class FixturesTest {
     private static final String ROOT = "/fixtures/storage/";
     private static final JsonNode EXPECTED = new JsonMapper().readTree(resource("expected.json"));
@@ -68,7 +68,7 @@ class FixturesTest {
         FileId id = FileId.parse(file.get("fid").asString());
         FindResult found = volume.find(id.key());
         if (file.get("status").asInt() == 404) {
-            // Some files were deleted only after the volume was erasure-coded; their contents are not in the list.
+            // Some files were deleted only after the volume was erasure-coded; their contents are not listed.
             boolean deletedLater = DELETED_WHEN_CODED.contains(file.get("fid").asString());
             assertThat(found instanceof FindResult.Hit).as(what).isEqualTo(deletedLater);
             return;
@@ -79,7 +79,7 @@ class FixturesTest {
             record.data().get(data);
             NeedleMetadata metadata = record.metadata();
             if (data.length > 0) assertThat(metadata.cookie()).as(what).isEqualTo(id.cookie());
-            if (metadata.isManifest() && !file.has("path")) return; // its chunks are separate files in the list
+            if (metadata.isManifest() && !file.has("path")) return; // Its chunks are listed as separate files.
             String etag = file.get("headers").get("Etag").asString();
             if (!metadata.isManifest()) assertThat("\"" + metadata.etag() + "\"").as(what).isEqualTo(etag);
             if (metadata.isCompressed()) data = new GZIPInputStream(new ByteArrayInputStream(data)).readAllBytes();
@@ -101,8 +101,8 @@ class FixturesTest {
     }
 
     /**
-     * Appends every record and every row again, with the public methods and the times of SeaweedFS. The only
-     * difference is intended: the padding of an empty file, which readers ignore, marks it as live.
+     * Replays every record and row through the public API with SeaweedFS's timestamps. The only difference is
+     * intentional: the padding of an empty file, which readers ignore, marks it as live.
      */
     @ParameterizedTest
     @CsvSource({"plain,plain_12", "ttl,ttl_18", "vacuumed,vacuumed_23", "before-coding,coded_29"})
@@ -171,7 +171,7 @@ class FixturesTest {
         return draft.build();
     }
 
-    /** SeaweedFS writes one or two blanks after a colon at random; everything else is fixed. */
+    /** SeaweedFS randomly writes one or two spaces after a colon; everything else is fixed. */
     @ParameterizedTest
     @CsvSource({"plain,plain_12,", "ttl,ttl_18,3y", "vacuumed,vacuumed_23,"})
     void theInfoFileOfANewVolumeIsTheirs(String set, String base, String ttl) throws Exception {
@@ -193,7 +193,7 @@ class FixturesTest {
         Volume volume = Volumes.open(disk, Volumes.files("plain_12"));
         assertThat(volume.readOnly().reasons()).isEmpty();
         for (JsonNode file : EXPECTED.get("plain").get("files")) {
-            // SeaweedFS does not mark empty files, so without the index they look like deletions.
+            // SeaweedFS does not mark empty files, so without the index they look like deletes.
             if (file.get("size").asInt() != 0) check(volume, file);
         }
     }
@@ -201,7 +201,7 @@ class FixturesTest {
     static MemoryDisk load(String set, String base) throws IOException {
         MemoryDisk disk = Volumes.disk();
         for (String suffix : List.of(".dat", ".idx", ".vif")) {
-            // The info file of the volume before the erasure coding was not recorded.
+            // The volume's info file from before erasure coding was not recorded.
             if (set.equals("before-coding") && suffix.equals(".vif")) continue;
             Volumes.write(disk, Volumes.DATA.resolve(base + suffix), resource(set + "/" + base + suffix));
         }

@@ -116,8 +116,8 @@ class GroupSyncTest {
     @Test
     void writesAcknowledgedTogetherShareTheNextSync() throws Exception {
         AtomicLong nanos = new AtomicLong();
-        // Each reading of the clock advances it by an hour, so a sync takes an hour too, and the next one may be
-        // delayed for very long.
+        // Each clock reading advances time by an hour, so a sync also takes an hour and the next one may be delayed for
+        // a very long time.
         Ticker hours = () -> nanos.addAndGet(Duration.ofHours(1).toNanos());
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             GroupSync commit = new GroupSync(file, threads, hours, Duration.ofHours(1));
@@ -126,8 +126,8 @@ class GroupSyncTest {
             List<Thread> others = List.of(waiter(commit), waiter(commit));
             while (!others.stream().allMatch(GroupSyncTest::waits)) Thread.onSpinWait();
             file.firstMayEnd.countDown();
-            // Three appends waited when the first sync ended. Two still wait; their sync begins when another append
-            // arrives.
+            // Three appends were waiting when the first sync finished. Two are still waiting; their sync starts when
+            // another append arrives.
             first.join();
             commit.await();
             for (Thread other : others) other.join();
@@ -152,7 +152,9 @@ class GroupSyncTest {
         }
     }
 
-    /** True if the thread waits for a sync; one that still waits for the lock has not requested it yet. */
+    /**
+     * Returns whether the thread is waiting for a sync; a thread still waiting for the lock has not requested one yet.
+     */
     private static boolean waits(Thread thread) {
         return Arrays.stream(thread.getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("awaitUninterruptibly"));
     }

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Servers of SeaweedFS derive caches from an index file and would keep using them. So they are removed whenever
- * that file is rewritten, and with the volume.
+ * SeaweedFS servers derive caches from an index file and would keep using stale ones, so the caches are removed
+ * whenever the index is rewritten or the volume is deleted.
  */
 class IndexCachesTest {
     private static final byte[] HELLO = {1, 2, 3, 4};
@@ -29,7 +29,7 @@ class IndexCachesTest {
         return new VolumeFiles(Volumes.FILES.name(), Volumes.DATA, Path.of(indexDirectory));
     }
 
-    /** A volume with three records, as a server of SeaweedFS leaves it. */
+    /** Writes a volume with three records, as a SeaweedFS server would leave it. */
     private void writeVolume(VolumeFiles files) throws IOException {
         disk.createDirectories(files.indexDirectory());
         Volume volume = Volumes.create(disk);
@@ -47,7 +47,7 @@ class IndexCachesTest {
         }
         Volumes.write(disk, index(files, ".rdb"), HELLO);
         Volumes.write(disk, index(files, ".sdx"), HELLO);
-        // The caches of other volumes are not touched.
+        // Caches of other volumes must not be touched.
         Volumes.write(disk, files.indexDirectory().resolve("17.sdx"), HELLO);
     }
 
@@ -83,7 +83,7 @@ class IndexCachesTest {
         VolumeFiles files = files(indexDirectory);
         writeVolume(files);
         byte[] idx = Volumes.bytes(disk, files.idx());
-        idx[3] ^= 1; // a key that its record does not have, in a row that does not join its neighbours
+        idx[3] ^= 1; // Give a row a key that its record does not have, and an offset that is not contiguous with its neighbors.
         idx[11] ^= 3;
         for (byte[] bad : new byte[][] {new byte[0], new byte[idx.length], idx}) {
             Volumes.write(disk, files.idx(), bad);
@@ -91,7 +91,7 @@ class IndexCachesTest {
             assertContents(files);
             assertCaches(files, false);
         }
-        if (!indexDirectory.equals("/data")) return; // a missing index is searched for beside the data
+        if (!indexDirectory.equals("/data")) return; // A missing index is looked up next to the data file.
         disk.delete(files.idx());
         writeCaches(files);
         assertContents(files);

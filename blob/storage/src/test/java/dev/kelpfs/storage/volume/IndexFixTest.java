@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Rebuilding indexes and scanning volumes that are not mounted. */
+/** Tests rebuilding indexes and scanning unmounted volumes. */
 class IndexFixTest {
     private static final IndexFix.Options LIVE_ONLY = new IndexFix.Options(false, false);
     private static final IndexFix.Options ALL = new IndexFix.Options(true, false);
@@ -39,8 +39,7 @@ class IndexFixTest {
         }
         volume.unmount(true);
         if (!endsWithDeletion) return;
-        // SeaweedFS deletes without reading the needle: there is no checksum, so the record could also be an empty
-        // file.
+        // SeaweedFS deletes without reading the needle, so the marker has no checksum and could also be an empty file.
         byte[] dat = Volumes.bytes(disk, Volumes.FILES.dat());
         Arrays.fill(dat, dat.length - MARKER_BYTES + 16, dat.length - MARKER_BYTES + 20, (byte) 0);
         Volumes.write(disk, Volumes.FILES.dat(), dat);

@@ -22,9 +22,11 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Volumes of SeaweedFS's large-disk build whose info file does not say so. */
+/** Tests volumes from SeaweedFS's large-disk build whose info file does not declare that format. */
 class LargeOffsetsTest {
-    /** The example of docs/protocol/disk-format.md, Worked examples; key abcd, unit 312345678 (hexadecimal), size 100. */
+    /**
+     * The example from docs/protocol/disk-format.md, Worked examples; key abcd, unit 312345678 (hexadecimal), size 100.
+     */
     private static final byte[] ROW = HexFormat.ofDelimiter(" ").parseHex("00 00 00 00 00 00 ab cd 12 34 56 78 03 00 00 00 64");
     private static final long OFFSET = 105_522_574_272L;
 
@@ -33,7 +35,7 @@ class LargeOffsetsTest {
 
     private final Disk disk = RealDisk.create();
 
-    /** A sparse file with one record at the offset in the row. */
+    /** Creates a volume whose sparse data file has one record at the given offset. */
     private VolumeFiles volume(long recordAt) throws IOException {
         VolumeFiles files = new VolumeFiles(Volumes.FILES.name(), directory, directory);
         VolumeOpener.create(Volumes.context(disk), files, ReplicaPlacement.SINGLE, Ttl.NONE, 0).unmount(true);
@@ -50,7 +52,7 @@ class LargeOffsetsTest {
     @Test
     void aRowWithAHighByteIsRecognisedAndItsVolumeIsLeftAlone() throws IOException {
         VolumeFiles files = volume(OFFSET);
-        // Checked first: treated as a damaged index, it would cause a search of the whole sparse file.
+        // Check this first: treating the index as corrupt would trigger a scan of the entire sparse file.
         assertThat(isRecognised(files)).isTrue();
         assertThatThrownBy(() -> VolumeOpener.open(Volumes.context(disk), files)).isInstanceOf(RefusedVolumeException.class)
                 .hasMessageContaining(files.idx().toString())
@@ -63,8 +65,8 @@ class LargeOffsetsTest {
 
     @Test
     void theRecordMustBeAtTheFiveByteOffset() throws IOException {
-        // The same row without its high byte: nothing in the index matches, so it is treated as a damaged one of
-        // ordinary rows.
+        // The same row without its high byte: nothing in the index matches, so it is treated as a corrupt index with
+        // regular rows.
         VolumeFiles files = volume(OFFSET - (3L << 32) * RecordVersion.UNIT_BYTES);
         assertThat(isRecognised(files)).isFalse();
     }

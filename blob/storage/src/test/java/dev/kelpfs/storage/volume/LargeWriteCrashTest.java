@@ -32,8 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Power losses during writes of several pages, each of which may reach the disk without the others: records of many
- * thousand bytes, the copies of a vacuum, and the rows of a rebuilt index.
+ * Tests power losses during multi-page writes, where each page may reach the disk independently: records of many
+ * kilobytes, vacuum copies, and the rows of a rebuilt index.
  */
 class LargeWriteCrashTest {
     private static final int MAX_LOSSES = 400;
@@ -42,7 +42,7 @@ class LargeWriteCrashTest {
 
     private final AtomicLong states = new AtomicLong();
 
-    /** Changes of up to five pages each, between small ones. */
+    /** Generates changes of up to five pages each, mixed with small ones. */
     private static CrashScript draw(SplittableRandom random, int count) {
         RecordVersion version = RecordVersion.of(random.nextInt(1, 4)).orElseThrow();
         Path index = random.nextInt(4) == 0 ? Path.of("/index") : Volumes.DATA;
@@ -59,7 +59,7 @@ class LargeWriteCrashTest {
         if (random.nextInt(5) == 0) return new Step.Delete(key, durability);
         int pages = random.nextInt(5);
         byte[] data = new byte[4 + random.nextInt(50) + pages * 4096 - (pages > 0 ? random.nextInt(50) : 0)];
-        // Sometimes zeros, which look like a lost page.
+        // Sometimes all zeros, which looks like a lost page.
         if (random.nextInt(4) > 0) random.nextBytes(data);
         return new Step.Store(key, data, random.nextInt(4) == 0, durability);
     }
@@ -105,7 +105,7 @@ class LargeWriteCrashTest {
         states.incrementAndGet();
     }
 
-    /** A torn row that still joins its neighbours, because both lengths give the same record size. */
+    /** A torn row that is still contiguous with its neighbors, because both lengths yield the same record size. */
     @ParameterizedTest
     @EnumSource
     void aRowWithoutTheLastByteOfItsLengthIsRepaired(RecordVersion version) throws IOException {
@@ -113,7 +113,7 @@ class LargeWriteCrashTest {
             MemoryDisk disk = Volumes.disk();
             Volumes.createFiles(disk, version);
             Volume volume = Volumes.open(disk);
-            // A record has 10 bytes beside the data, except in version 1.
+            // A record body has 10 bytes of overhead, except in version 1.
             byte[] data = new Seed(lastByte).bytes(4096 + lastByte - (version == RecordVersion.V1 ? 0 : 10));
             for (long key = 1; key <= 3; key++) Volumes.put(volume, key, 1, data);
             volume.unmount(true);
@@ -133,7 +133,7 @@ class LargeWriteCrashTest {
         }
     }
 
-    /** Opening checks only the last rows; for an older one the record itself gives the right length. */
+    /** Opening checks only the last rows; for an older row, the record itself supplies the correct length. */
     @ParameterizedTest
     @EnumSource
     void anOlderRowWithoutTheLastByteOfItsLengthLosesNothing(RecordVersion version) throws IOException {
@@ -160,7 +160,8 @@ class LargeWriteCrashTest {
     }
 
     /**
-     * Writes keys 1 to 4 with rows that lost the last byte of their length, followed by more rows than opening checks.
+     * Writes keys 1 to 4 with rows that lost the last byte of their length, followed by more rows than are checked on
+     * open.
      */
     private static void writeWithTornOldRows(MemoryDisk disk, RecordVersion version) throws IOException {
         Volumes.createFiles(disk, version);
@@ -203,8 +204,7 @@ class LargeWriteCrashTest {
     }
 
     /**
-     * A start that has to write many rows, of which any page may be lost: the next start repeats it, and nothing is
-     * lost.
+     * A startup writes many rows, any page of which may be lost. The next startup redoes the work, and no data is lost.
      */
     @Test
     void anIndexOfManyPagesThatIsMadeAnewOrCompleted() throws IOException {
@@ -214,7 +214,7 @@ class LargeWriteCrashTest {
         volume.unmount(true);
         byte[] idx = Volumes.bytes(whole, Volumes.FILES.idx());
         byte[] half = new byte[idx.length];
-        System.arraycopy(idx, 0, half, 0, 4096); // the other pages were lost
+        System.arraycopy(idx, 0, half, 0, 4096); // The other pages were lost.
         SplittableRandom random = Seed.announced("LargeWriteCrashTest, index").random();
         for (byte[] left : new byte[][] {new byte[0], Arrays.copyOf(idx, 16 * 20), half}) {
             for (int crash = 1; ; crash++) {

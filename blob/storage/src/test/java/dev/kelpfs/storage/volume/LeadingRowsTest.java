@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Index files of SeaweedFS that begin with rows without a record, in place of those of the first records
+ * Tests SeaweedFS index files whose first rows have been replaced by rows without a record
  * (docs/protocol/disk-format.md, Opening a volume).
  */
 class LeadingRowsTest {

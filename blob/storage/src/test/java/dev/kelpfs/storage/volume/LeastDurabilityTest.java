@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** A server that always syncs keeps all writes through a power loss, also those without a requested sync. */
+/**
+ * Verifies that a server configured to always sync keeps all writes through a power loss, including those that did not
+ * request a sync.
+ */
 class LeastDurabilityTest {
     private static final InstantSource CLOCK = InstantSource.fixed(Instant.ofEpochSecond(1_700_000_000));
     private static final Path DATA = Path.of("/data");

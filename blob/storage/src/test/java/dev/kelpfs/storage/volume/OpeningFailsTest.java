@@ -17,9 +17,9 @@ import java.time.InstantSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Volumes that cannot be opened for the moment: all resources are released again. */
+/** Verifies that all resources are released when a volume temporarily cannot be opened. */
 class OpeningFailsTest {
-    /** Fails at one read or length request, and counts the open files. */
+    /** Fails one read or size call, and counts open files. */
     private static final class FailingDisk extends ForwardingDisk {
         private int readsLeft;
         private int open;
@@ -62,7 +62,7 @@ class OpeningFailsTest {
         }
     }
 
-    /** With a valid index, and with one that must be rebuilt. */
+    /** Runs with a valid index and with one that must be rebuilt. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aReadThatFailsLeavesNoFileOpen(boolean damaged) throws IOException {
@@ -99,7 +99,7 @@ class OpeningFailsTest {
         idx[12] = (byte) 0x80;
         if (damaged) Volumes.write(small, FILES.idx(), idx);
         else small.delete(FILES.idx());
-        // Space for a part of the index.
+        // Leave space for only part of the index.
         long left = idx.length * 9L / 10;
         Path other = Volumes.DATA.resolve("other");
         Volumes.write(small, other, new byte[(int) (small.space(Volumes.DATA).freeBytes() - left)]);

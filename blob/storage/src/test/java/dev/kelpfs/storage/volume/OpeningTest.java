@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Volumes in states that this release would not have created. */
+/** Tests opening volumes in states that this release would not have created. */
 class OpeningTest {
     private static final byte[] HELLO = "hello world".getBytes(StandardCharsets.UTF_8);
     private static final byte[] WORLD = "world".getBytes(StandardCharsets.UTF_8);
@@ -66,7 +66,7 @@ class OpeningTest {
         volume = Volumes.open(disk);
         contents(volume);
         assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {})).isInstanceOf(CompactResult.Compacted.class);
-        // Between copy and commit, so that the catch-up writes a record and a marker of the version.
+        // Between copy and commit, so that the catch-up writes a record and a marker in this version.
         Volumes.put(volume, 4, 1, HELLO);
         volume.delete(Volumes.key(1), Optional.of(Volumes.cookie(1)), Durability.PROCESS_DEATH);
         Volumes.put(volume, 1, 1, WORLD);
@@ -126,7 +126,7 @@ class OpeningTest {
         assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {})).isInstanceOf(CompactResult.Compacted.class);
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.Committed.class);
         volume.unmount(true);
-        // SeaweedFS cannot read extra bytes back, so none are written.
+        // SeaweedFS cannot read the extra bytes back, so none are written.
         assertThat(Volumes.bytes(disk, FILES.dat())[7]).isZero();
         assertThat(Volumes.get(Volumes.open(disk), 1)).hasValue(WORLD);
     }

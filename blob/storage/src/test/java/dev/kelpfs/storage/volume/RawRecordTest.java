@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Records that are copied unchanged from one copy of a volume to another. */
+/** Tests records that are copied verbatim from one replica of a volume to another. */
 class RawRecordTest {
     private static final byte[] HELLO = "hello, other copy".getBytes(StandardCharsets.UTF_8);
 
@@ -108,7 +108,7 @@ class RawRecordTest {
         }
     }
 
-    /** The record gets the key of the call: one with another key would look damaged. */
+    /** The record is stored under the requested key; with a different key in its header, it would look corrupt. */
     @Test
     void aRecordUnderAnotherKeyGetsThatKey() throws IOException {
         RawRecord record = record(RecordVersion.V3, draft(5, 7, HELLO));

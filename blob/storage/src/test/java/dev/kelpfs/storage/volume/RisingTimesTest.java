@@ -23,13 +23,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** The times of records always ascend, whatever the clock, vacuums and restarts do. */
+/** Verifies that record timestamps always increase, regardless of clock changes, vacuums and restarts. */
 class RisingTimesTest {
     private static final long START_SECONDS = Volumes.NOW.getEpochSecond();
     private static final Vacuum VACUUM = new Vacuum(() -> 0, _ -> {});
 
     private final AtomicLong seconds = new AtomicLong(START_SECONDS);
-    /** The modification times of files do not help here, because the clock of this disk stands still. */
+    /** File modification times do not help here, because this disk's clock is frozen. */
     private final MemoryDisk disk = Volumes.disk();
     private Volume volume;
 
@@ -56,7 +56,7 @@ class RisingTimesTest {
         Volumes.put(volume, key, 1, ("at " + at).getBytes());
     }
 
-    /** The times of all records, in the order of the rows. */
+    /** Returns the timestamps of all records, in row order. */
     private static List<Long> times(MemoryDisk disk) throws IOException {
         ByteBuffer dat = ByteBuffer.wrap(Volumes.bytes(disk, FILES.dat()));
         ByteBuffer idx = ByteBuffer.wrap(Volumes.bytes(disk, FILES.idx()));

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Repairs in a heap that has no room for an object for each record: a volume can have hundreds of millions. */
+/** Tests repairs in a heap too small for one object per record; a volume can have hundreds of millions of records. */
 class SmallHeapTest {
     private static final int DELETIONS = 300_000;
     private static final String HEAP = "-Xmx20m";
@@ -29,7 +29,7 @@ class SmallHeapTest {
     @TempDir
     private Path directory;
 
-    /** Opens the volume in a directory, and ends with an error if it is not whole. */
+    /** Opens the volume in a directory and exits with an error if it is not intact. */
     static final class Opening {
         private Opening() {}
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whole records behind a torn one, as after a power loss when neither was synced. */
+/** Tests complete records that follow a torn one, as after a power loss when neither was synced. */
 class TornTailTest {
     private static final byte[] FIRST = "was synced".getBytes(StandardCharsets.UTF_8);
     private static final byte[] LAST = "was written last".getBytes(StandardCharsets.UTF_8);
@@ -33,7 +33,7 @@ class TornTailTest {
     private int second;
     private int third;
 
-    /** Writes three records, the second with these data. */
+    /** Writes three records, the second with the given data. */
     private void write(RecordVersion version, byte[] data) throws IOException {
         Volumes.createFiles(disk, version);
         Volume volume = Volumes.open(disk);
@@ -101,7 +101,7 @@ class TornTailTest {
     }
 
     /**
-     * The data of the torn record came from a client and may contain a complete record of another key with a valid
+     * The torn record's data came from a client and may contain a complete record for another key, with a valid
      * checksum.
      */
     @ParameterizedTest
@@ -111,7 +111,7 @@ class TornTailTest {
         byte[] forged = Arrays.copyOfRange(dat, third, dat.length);
         ByteBuffer.wrap(forged).putLong(4, 1);
         byte[] upload = new byte[600];
-        // At every boundary, wherever the data begin.
+        // Place it at every boundary, wherever the data starts.
         for (int at = 64; at + forged.length + 8 <= upload.length; at += forged.length) {
             System.arraycopy(forged, 0, upload, at, forged.length);
         }
@@ -134,8 +134,7 @@ class TornTailTest {
     }
 
     /**
-     * Without its mark an empty file looks like a deletion, and a power loss can destroy the whole index of a new
-     * volume.
+     * Without its mark, an empty file looks like a delete, and a power loss can destroy a new volume's entire index.
      */
     @Test
     void anEmptyUploadWithoutItsMarkRemovesNothingThatWasStoredBefore() throws IOException {
@@ -173,12 +172,12 @@ class TornTailTest {
     }
 
     /**
-     * In the remains of a file after a power loss, bytes can look like a header whose record ends where others look
-     * like a deletion.
+     * In what remains of a file after a power loss, some bytes can look like a header whose record ends where others
+     * look like a delete marker.
      */
     @Test
     void invalidRecordsInAGapAreNotUsed() throws IOException {
-        // The data of a record begin 20 bytes after its start, so four more bytes lead to a boundary.
+        // A record's data starts at byte 20, so four more bytes reach a boundary.
         ByteBuffer data = ByteBuffer.allocate(300).position(4);
         int claimedBytes = (int) RecordVersion.V3.recordBytes(24);
         data.putInt(5).putLong(9).putInt(24).position(4 + claimedBytes);

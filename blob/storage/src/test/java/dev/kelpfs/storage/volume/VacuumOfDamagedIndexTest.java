@@ -29,12 +29,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Damages every bit of index rows that opening does not compare with their records. A vacuum must not drop anything
- * that a rebuild of the index would find, nor bring back anything that a rebuild would find deleted.
+ * Flips every bit of the index rows that are not checked against their records on open. A vacuum must not drop anything
+ * that an index rebuild would find, nor resurrect anything that a rebuild would find deleted.
  */
 class VacuumOfDamagedIndexTest {
     private static final int[] FLIPS = {1, 2, 4, 8, 0x10, 0x20, 0x40, 0x80, 0xff};
-    /** More rows behind the old ones than opening checks. */
+    /** Number of rows after the old ones; more than are checked on open. */
     private static final int RECENT = 140;
     private static final Vacuum VACUUM = new Vacuum(() -> 0, _ -> {});
 
@@ -50,7 +50,9 @@ class VacuumOfDamagedIndexTest {
     }
 
     /**
-     * @param emptyFiles number of empty files; if there are more than opening checks, it does not check the old ones
+     * Writes the test volume.
+     *
+     * @param emptyFiles number of empty files; if this exceeds the number checked on open, the old ones are not checked
      */
     private void writeVolume(RecordVersion version, int emptyFiles) throws IOException {
         MemoryDisk disk = Volumes.disk();
@@ -64,7 +66,7 @@ class VacuumOfDamagedIndexTest {
         store(volume, 6, "back again");
         delete(volume, 5);
         oldRows = (int) volume.numbers().idxBytes() / IndexRow.BYTES;
-        // They include the keys that a flipped bit makes of the old ones, and one old key.
+        // These include the keys that result from flipping a bit in the old keys, and one old key.
         for (long key = 0; key < RECENT; key++) store(volume, 0x101 + key, "recent " + key);
         for (long key = 1; key <= emptyFiles; key++) store(volume, 0x1000 + key, "");
         for (long key = 1; key <= 7; key++) store(volume, key << 56 | 3, "far " + key);
@@ -88,7 +90,7 @@ class VacuumOfDamagedIndexTest {
         contents.put(key, Optional.empty());
     }
 
-    /** Every file has its own cookie, as if a master had assigned it. */
+    /** Returns a distinct cookie for each file, as if a master had assigned it. */
     private static int cookie(long key) {
         return Long.hashCode(key * 0x9e3779b97f4a7c15L);
     }
@@ -122,7 +124,7 @@ class VacuumOfDamagedIndexTest {
                 IndexFix.Options strict = new IndexFix.Options(true, false);
                 IndexFix.Result fixed = IndexFix.run(disk, Volumes.random(), Volumes.FILES, strict, _ -> {});
                 if (fixed instanceof IndexFix.Result.Damaged damaged) {
-                    // No other record has this key, so the key in the header may be the damaged one.
+                    // No other record has this key, so the key in the header may be the corrupt one.
                     doubtful++;
                     assertThat(at % IndexRow.BYTES).as(description).isLessThan(Long.BYTES);
                     isWholeBut(disk, ByteBuffer.wrap(idx).getLong(at / IndexRow.BYTES * IndexRow.BYTES), damaged, description);
@@ -133,13 +135,13 @@ class VacuumOfDamagedIndexTest {
                 isWhole(disk, description + ", rebuilt");
             }
         }
-        // Many bits do not change what is live; a good part does, and is noticed.
+        // Many bits do not affect what is live; a good share do, and are detected.
         assertThat(stopped).isGreaterThan(300);
         assertThat(vacuumed).isGreaterThan(300);
         assertThat(doubtful).isLessThan(300);
     }
 
-    /** Checks that the file of the damaged row exists or cannot be read, and that all others exist. */
+    /** Checks that the corrupt row's file is either intact or unreadable, and that all other files are intact. */
     private void isWholeBut(MemoryDisk disk, long key, IndexFix.Result.Damaged damaged, String description) throws IOException {
         assertThat(damaged.findings().told()).as(description).singleElement().asString().contains("has key " + key + ", but the index");
         IndexFix.run(disk, Volumes.random(), Volumes.FILES, new IndexFix.Options(true, true), _ -> {});
@@ -167,7 +169,7 @@ class VacuumOfDamagedIndexTest {
         volume.unmount(true);
     }
 
-    /** Returns an index in which the row of an intact file has a key that a later row has too. */
+    /** Returns an index in which an intact file's row has a key that also appears in a later row. */
     private byte[] hidden(int row, long key) {
         byte[] bad = idx.clone();
         ByteBuffer.wrap(bad).putLong(row * IndexRow.BYTES, key);
@@ -185,7 +187,7 @@ class VacuumOfDamagedIndexTest {
         assertThat(hidden.keyBits()).isEqualTo(2);
         assertThat(hidden.detail()).contains("/data/7.dat at offset " + offset, "record for key 2 ", "/data/7.idx", "weed fix");
         volume.unmount(true);
-        // A deletion of key 3 whose row has another key: key 3 is back, which must not become permanent.
+        // The row for the delete of key 3 has a different key, so key 3 reappears; this must not become permanent.
         disk = disk(dat, hidden(7, 0x103), vif);
         volume = Volumes.open(disk);
         assertThat(Volumes.get(volume, 3)).isPresent();
@@ -193,7 +195,7 @@ class VacuumOfDamagedIndexTest {
         assertThat(hidden.keyBits()).isEqualTo(3);
         assertThat(hidden.detail()).contains("key 3 is deleted in the data file", "weed fix");
         volume.unmount(true);
-        // The deletion of a key that was stored again has another key in its row, which is deleted only by that row.
+        // The row for the delete of a since-rewritten key has a different key, which only that row deletes.
         disk = disk(dat, hidden(8, 2), vif);
         volume = Volumes.open(disk);
         assertThat(Volumes.get(volume, 2)).isEmpty();
@@ -202,7 +204,7 @@ class VacuumOfDamagedIndexTest {
         assertThat(hidden.detail()).contains("has key 6", "a deletion of key 2", "weed fix");
     }
 
-    /** SeaweedFS marks neither empty files nor, in batches, deletions; only the row distinguishes them. */
+    /** SeaweedFS marks neither empty files nor batch deletes; only the row distinguishes them. */
     @ParameterizedTest
     @EnumSource
     void unmarkedEmptyRecordsAreClassifiedByTheirRows(RecordVersion version) throws IOException {
@@ -273,7 +275,7 @@ class VacuumOfDamagedIndexTest {
         isWhole(disk, "as SeaweedFS rebuilds it");
     }
 
-    /** It is unknown which of two keys is right; no row matches the entries of the index in memory. */
+    /** It is unknown which of the two keys is correct; no row matches the in-memory index entries. */
     @Test
     void keysThatWereDamagedAtTheStartAreDroppedOnlyOnRequest() throws IOException {
         writeVolume(RecordVersion.V3);
@@ -319,7 +321,7 @@ class VacuumOfDamagedIndexTest {
     void aDeletionWithItsMarkerAtAnotherOffsetCounts() throws IOException {
         writeVolume(RecordVersion.V3, 600);
         byte[] bad = idx.clone();
-        // Key 5 is deleted; its row has the offset of a dead record of key 2.
+        // Key 5 is deleted; its row points to a dead record for key 2.
         ByteBuffer.wrap(bad).putInt(11 * IndexRow.BYTES + 8, ByteBuffer.wrap(idx).getInt(IndexRow.BYTES + 8));
         MemoryDisk disk = disk(dat, bad, vif);
         Volumes.open(disk).unmount(true);
@@ -343,7 +345,7 @@ class VacuumOfDamagedIndexTest {
         Volumes.write(disk, Volumes.FILES.idx(), sorted.array());
         vacuum(disk);
         isWhole(disk, "sorted by key");
-        // The records are in their original order again.
+        // The records are back in their original order.
         assertThat(Arrays.copyOfRange(Volumes.bytes(disk, Volumes.FILES.idx()), 0, 8)).isNotEqualTo(Arrays.copyOf(sorted.array(), 8));
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Volume info files in all formats that releases of SeaweedFS have written. */
+/** Tests volume info files in every format that SeaweedFS releases have written. */
 class VolumeInfoFileTest {
     private static final VolumeInfo EVERYTHING =
             new VolumeInfo(0, 2, "012", 4, 123_456_789_012L, 1_700_000_000L, true, true, null);

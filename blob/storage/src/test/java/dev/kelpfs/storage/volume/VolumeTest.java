@@ -122,7 +122,8 @@ class VolumeTest {
         try (FindResult.Hit hit = (FindResult.Hit) volume.findIncludingDeleted(key(1))) {
             assertThat(hit.needle().readRecord().data()).isEqualTo(ByteBuffer.wrap(HELLO));
         }
-        // The cookie protects the key even after the deletion; the same data are written again.
+        // The cookie still protects the key after deletion, and identical data is written again rather than
+        // deduplicated.
         assertThat(put(volume, 1, 8, HELLO)).isInstanceOf(AppendResult.WrongCookie.class);
         assertThat(put(volume, 1, 9, HELLO)).isInstanceOf(AppendResult.Stored.class);
         assertThat(get(volume, 1)).hasValue(HELLO);
@@ -252,7 +253,7 @@ class VolumeTest {
         Volume volume = Volumes.create(faulty);
         put(volume, 1, 1, HELLO);
         for (int write = 1; write <= 2; write++) {
-            failing.set(faulty.calls() + write); // first the record's write fails, then the row's
+            failing.set(faulty.calls() + write); // Fail the record write first, then the index row write.
             assertThatThrownBy(() -> put(volume, 2, 1, WORLD)).hasMessage("planned");
             assertThat(volume.readOnly().isWritable()).isTrue();
             assertThat(faulty.size(Volumes.FILES.dat())).isEqualTo(volume.numbers().datBytes());
@@ -386,8 +387,8 @@ class VolumeTest {
         String text = new String(vif, StandardCharsets.UTF_8);
         refused(text.replace("\"files\": []", "\"files\": [{\"backendType\":\"s3\"}]"), "remote tier");
         refused(text.replace("\"bytesOffset\": 4", "\"bytesOffset\": 5"), "uses 5-byte offsets");
-        // A volume may have shards in the same directory, and the info file describes both; without a data file it
-        // describes only the shards.
+        // A volume can share a directory with its shards, and then the info file describes both. Without a data file,
+        // it describes only the shards.
         Volumes.write(disk, Volumes.FILES.vif(), text.replace("\"ecShardConfig\": null", "\"ecShardConfig\": {\"dataShards\": 10}")
                 .getBytes(StandardCharsets.UTF_8));
         Volumes.write(disk, Volumes.DATA.resolve("7.ecx"), new byte[16]);

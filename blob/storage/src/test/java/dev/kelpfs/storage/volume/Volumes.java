@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/** Volumes for tests: in memory, with all work done by the calling thread and a clock that stands still. */
+/** In-memory test volumes that do all work on the calling thread and use a fixed clock. */
 final class Volumes {
     static final Path DATA = Path.of("/data");
     static final Instant NOW = Instant.ofEpochSecond(1_700_000_000);
@@ -53,7 +53,7 @@ final class Volumes {
         return disk;
     }
 
-    /** A disk with these files, which are not copied and must not be changed. */
+    /** Returns a disk backed by the given files. The contents are not copied and must not be modified. */
     static MemoryDisk disk(Set<Path> directories, Map<Path, byte[]> contents) throws IOException {
         return MemoryDisk.of(InstantSource.fixed(NOW), 1L << 30, directories, contents);
     }
@@ -99,7 +99,7 @@ final class Volumes {
         return NeedleDraft.of(key(key), cookie(cookie)).data(ByteBuffer.wrap(data)).lastModified(1_700_000_000).build();
     }
 
-    /** The record that another copy of the volume would have for this draft. */
+    /** Returns the record that another replica would store for this draft. */
     static RawRecord raw(RecordVersion version, NeedleDraft draft) throws DamagedRecordException {
         ByteBuffer bytes = ByteBuffer.allocate((int) version.recordBytes(draft.bodyBytes(version)));
         for (ByteBuffer piece : new RecordEncoder(version).encode(draft, draft.cookie(), 1)) bytes.put(piece);
@@ -110,7 +110,7 @@ final class Volumes {
         return volume.append(draft(key, cookie, data), Durability.PROCESS_DEATH);
     }
 
-    /** The data of a live needle; empty if it is missing or deleted. */
+    /** Returns the data of a live needle, or empty if it is missing or deleted. */
     static Optional<byte[]> get(Volume volume, long key) throws IOException {
         if (!(volume.find(key(key)) instanceof FindResult.Hit hit)) return Optional.empty();
         try (hit) {

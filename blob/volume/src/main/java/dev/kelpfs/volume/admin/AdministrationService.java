@@ -69,8 +69,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The gRPC service for administration: volumes, vacuum, scrub, single records, status. Changes are reported to the
- * master at once. Handlers may block. Safe for all threads.
+ * The administrative gRPC service: volumes, vacuum, scrub, individual records and status. Changes are reported to the
+ * master immediately. Handlers may block. Thread-safe.
  */
 public final class AdministrationService extends VolumeServerGrpc.VolumeServerImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(AdministrationService.class);
@@ -149,7 +149,7 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
             VolumeId id = new VolumeId(request.getVolumeId());
             switch (store.mount(id)) {
                 case MountResult.Mounted _, MountResult.AlreadyMounted _ -> {
-                    // The volume may have been moved or copied to another server meanwhile.
+                    // The volume may have been moved or copied to another server in the meantime.
                     locations.forget(id);
                     heartbeat.volumesChanged();
                 }

@@ -18,14 +18,18 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Deletes many files on this server only, and returns one result for each, in the order of the request.
+ * Deletes a batch of files on this server only, returning one result per file in request order.
  *
- * <p>Source: docs/protocol/volume-server.md, Deleting in batches.
+ * <p>Source: docs/protocol/volume-server.md, Batch deletes.
  */
 public record BatchDeletes(Store store, CodedVolumes coded) {
     private static final VolumeId NO_VOLUME = new VolumeId(0);
 
-    /** @param error empty for success */
+    /**
+     * The result for one file.
+     *
+     * @param error empty on success
+     */
     private record Outcome(int status, String error, int bodyBytes) {
         static Outcome failed(int status, String error) {
             return new Outcome(status, error, 0);

@@ -2,9 +2,9 @@ package dev.kelpfs.volume.admin;
 
 /** Triggers heartbeat messages to the master. */
 public interface HeartbeatUpdates {
-    /** Volumes were added, removed or marked read-only: reports this to the master at once. */
+    /** Immediately reports to the master that volumes were added, removed or marked read-only. */
     void volumesChanged();
 
-    /** Deregisters at the master for good. The server continues to serve, but its health checks fail from now on. */
+    /** Permanently deregisters from the master. The server keeps serving, but its health checks fail from then on. */
     void leave();
 }

@@ -7,10 +7,13 @@ import io.grpc.ServerInterceptor;
 import io.grpc.StatusException;
 import java.util.Set;
 
-/** Refuses calls that change volumes while the server is in maintenance. Source: docs/protocol/volume-server.md, Maintenance. */
+/**
+ * Rejects calls that modify volumes while the server is in maintenance mode. Source: docs/protocol/volume-server.md,
+ * Maintenance.
+ */
 public final class MaintenanceInterceptor implements ServerInterceptor {
     /**
-     * Calls that mark volumes, and scrubs that do, are not listed: their handlers refuse them, after they have checked
+     * Calls that mark volumes, including scrubs that do so, are not listed: their handlers reject them after checking
      * that the volume exists.
      */
     private static final Set<String> CHANGES = Set.of(

@@ -13,15 +13,15 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /**
- * Whether this server is in maintenance, in which it refuses gRPC calls that change its volumes; reads and writes over
- * HTTP go on. Kept in {@code state.pb}, a {@code VolumeServerState} as protobuf writes it. Safe for all threads.
+ * Tracks whether this server is in maintenance mode, in which it rejects gRPC calls that modify volumes; HTTP reads and
+ * writes continue. Persisted in {@code state.pb} as a serialized {@code VolumeServerState}. Thread-safe.
  */
 public final class MaintenanceState {
     private static final String FILE = "state.pb";
 
     private final Disk disk;
     private final Path path;
-    /** Written while holding the monitor of this object. */
+    /** Written only while holding {@code this}. */
     private volatile VolumeServerState state;
 
     private MaintenanceState(Disk disk, Path path, VolumeServerState state) {
@@ -31,8 +31,10 @@ public final class MaintenanceState {
     }
 
     /**
-     * @param directory directory of the file; @throws IOException if the file exists but cannot be read: the server may
-     *     be in maintenance
+     * Loads the state.
+     *
+     * @param directory the directory that contains the state file
+     * @throws IOException if the file exists but is unreadable, since the server may be in maintenance mode
      */
     public static MaintenanceState open(Disk disk, Path directory) throws IOException {
         Path path = directory.resolve(FILE);
@@ -56,8 +58,8 @@ public final class MaintenanceState {
     /**
      * Replaces the state.
      *
-     * @param wanted its version must be the current one (optimistic locking), so that administrators do not overwrite
-     *     each other's changes
+     * @param wanted the new state, whose version must match the current one (optimistic locking) so that administrators
+     *     do not overwrite each other's changes
      */
     synchronized VolumeServerState change(VolumeServerState wanted) throws StatusException, IOException {
         if (wanted.getVersion() != state.getVersion()) {
@@ -76,7 +78,7 @@ public final class MaintenanceState {
         return next;
     }
 
-    /** Throws if the server is in maintenance; called before changes to volumes. */
+    /** Throws if the server is in maintenance mode. Called before modifying volumes. */
     void refuseChanges() throws StatusException {
         if (state.getMaintenance()) throw failed("this server is in maintenance mode; disable it with volumeServer.state -maintenanceOff");
     }

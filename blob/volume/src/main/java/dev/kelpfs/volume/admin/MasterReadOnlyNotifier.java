@@ -16,10 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the master that a volume becomes read-only or writable, so that it stops assigning files there before the next
- * heartbeat. If no master responds, the change still takes effect here.
+ * Notifies the master when a volume becomes read-only or writable, so that it adjusts assignments before the next
+ * heartbeat. The change still takes effect locally if no master responds.
  *
- * @param self address under which the master lists this server; empty before it is registered
+ * @param self the address under which the master lists this server; empty before registration
  */
 public record MasterReadOnlyNotifier(
         Store store, Supplier<Optional<ServerAddress>> master, Supplier<Optional<ServerAddress>> self, RpcChannels channels) {

@@ -32,15 +32,15 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 
 /**
- * Reads and writes single records, for tools that compare and repair the replicas of a volume. All calls may block.
+ * Reads and writes individual records, for tools that compare and repair replicas. All calls may block.
  *
- * <p>Source: docs/protocol/volume-server.md, gRPC interface, Single records. Unlike SeaweedFS, records are verified
- * before they are sent or stored. A record that is written under another key gets that key in its header, or readers
- * would take it for damaged.
+ * <p>Source: docs/protocol/volume-server.md, gRPC interface, Single records. Unlike in SeaweedFS, records are verified
+ * before they are sent or stored. A record written under a different key gets that key in its header; otherwise readers
+ * would consider it corrupt.
  */
 public final class NeedleRpcs {
     private static final Path SENT = Path.of("needle_blob");
-    /** The limit of a gRPC message, 1 GiB, less room for its other fields. */
+    /** The 1 GiB gRPC message limit, minus headroom for the other fields. */
     private static final int MAX_BODY_BYTES = (1 << 30) - (1 << 20);
 
     private final Store store;

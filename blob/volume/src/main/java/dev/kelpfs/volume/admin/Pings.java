@@ -17,10 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Answers pings, and forwards them to known masters; other targets are refused, so that the server cannot be used to
- * probe a network.
+ * Responds to pings and forwards them to known masters. Other targets are rejected, so that the server cannot be used
+ * to probe the network.
  *
- * @param masters the masters of the command line and those discovered since; must not block
+ * @param masters supplies the configured and discovered masters; must not block
  */
 public record Pings(
         Supplier<List<ServerAddress>> masters, Supplier<Optional<ServerAddress>> currentMaster, RpcChannels channels,

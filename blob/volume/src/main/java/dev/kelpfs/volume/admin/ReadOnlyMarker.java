@@ -3,18 +3,18 @@ package dev.kelpfs.volume.admin;
 import dev.kelpfs.storage.volume.Volume;
 import java.io.IOException;
 
-/** Marks volumes read-only, on this server and at the master. */
+/** Marks volumes read-only, both locally and on the master. */
 public record ReadOnlyMarker(MasterReadOnlyNotifier master, HeartbeatUpdates heartbeat) {
     /**
-     * Marks a volume.
+     * Marks a volume read-only.
      *
-     * @param canDelete whether deletions stay allowed
+     * @param canDelete whether deletions remain allowed
      * @param persist whether the mark survives a restart
-     * @throws IOException if it could not be persisted; the volume is read-only until the restart
+     * @throws IOException if the mark could not be persisted; the volume stays read-only until the next restart
      */
     void set(Volume volume, boolean canDelete, boolean persist) throws IOException {
-        // Before the change, so that the master assigns no files here meanwhile; again after it, because a heartbeat
-        // from before the change may have reset the mark.
+        // Notify before the change so that the master stops assigning files here, and again afterwards because an
+        // earlier heartbeat may have cleared the mark.
         master.notifyMaster(volume.id(), true);
         try {
             volume.markReadOnly(canDelete, persist);

@@ -28,8 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Scrubs volumes one after another. One request at a time, so that the limit on bytes per second holds for the whole
- * server.
+ * Scrubs volumes sequentially. Handles one request at a time, so that the rate limit applies to the whole server.
  *
  * <p>Source: docs/protocol/volume-server.md, Scrub over gRPC.
  */
@@ -47,9 +46,11 @@ public final class ScrubRpcs {
     private final LongTaskThreads threads = new LongTaskThreads("scrub is", 1);
 
     /**
-     * @param bytesPerSecond limit on the read rate; 0 for none
-     * @param healing restores damaged records
-     * @param stopping true when the server stops; no further volume is scrubbed then
+     * Creates the handler.
+     *
+     * @param bytesPerSecond the read rate limit; 0 for none
+     * @param healing restores corrupt records
+     * @param stopping true during shutdown, when no further volumes are scrubbed
      */
     public ScrubRpcs(
             Store store, long bytesPerSecond, ReadOnlyMarker marks, BooleanSupplier stopping, RecordHealing healing,
@@ -63,7 +64,11 @@ public final class ScrubRpcs {
         this.metrics = metrics;
     }
 
-    /** @param cancelled polled during the work; true ends the scrub */
+    /**
+     * Scrubs the requested volumes.
+     *
+     * @param cancelled polled to detect cancellation
+     */
     ScrubVolumeResponse scrub(ScrubVolumeRequest request, BooleanSupplier cancelled) throws StatusException, IOException {
         ScrubDepth depth = switch (request.getMode()) {
             case INDEX -> ScrubDepth.INDEX;
@@ -97,7 +102,7 @@ public final class ScrubRpcs {
         return volumes;
     }
 
-    /** Returns whether the volume is damaged. */
+    /** Scrubs one volume and returns whether it is corrupt. */
     private boolean scrub(Volume volume, ScrubDepth depth, BooleanSupplier cancelled, Findings findings) throws StatusException {
         ScrubResult result;
         try {
@@ -112,7 +117,7 @@ public final class ScrubRpcs {
                 if (healed > 0) findings.detail("volume " + volume.id() + ": restored " + healed + " files from other replicas");
                 yield scrubbed.problems() > 0;
             }
-            // The volume was moved or deleted meanwhile.
+            // The volume was moved or deleted during the scrub.
             case ScrubResult.Unmounted _ -> false;
             case ScrubResult.Cancelled _ ->
                 throw Status.CANCELLED.withDescription("scrub cancelled at volume " + volume.id()).asException();
@@ -128,7 +133,7 @@ public final class ScrubRpcs {
         }
     }
 
-    /** Collects the results for the response. For one thread. */
+    /** Collects the results for the response. Not thread-safe. */
     private static final class Findings {
         private final ScrubVolumeResponse.Builder message = ScrubVolumeResponse.newBuilder();
 

@@ -9,7 +9,7 @@ import dev.kelpfs.wire.volume.VolumeServerStatusResponse;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 
-/** Builds the response of VolumeServerStatus: disks, memory, version, data center and rack. */
+/** Builds the VolumeServerStatus response: disks, memory, version, data center and rack. */
 public record ServerStatus(Store store, MaintenanceState state, String dataCenter, String rack) {
     VolumeServerStatusResponse message() {
         VolumeServerStatusResponse.Builder message = VolumeServerStatusResponse.newBuilder()

@@ -21,8 +21,8 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 
 /**
- * gRPC calls that change settings of the server and of its volumes. Source: docs/protocol/volume-server.md, gRPC
- * interface, Maintenance.
+ * gRPC calls that change server and volume settings. Source: docs/protocol/volume-server.md, gRPC interface,
+ * Maintenance.
  */
 public final class SettingsService extends VolumeServerGrpc.VolumeServerImplBase {
     private final Store store;
@@ -57,7 +57,7 @@ public final class SettingsService extends VolumeServerGrpc.VolumeServerImplBase
         });
     }
 
-    /** Errors are reported in the response, as in SeaweedFS. */
+    /** Changes a volume's replication. Errors are reported in the response, as in SeaweedFS. */
     @Override
     public void volumeConfigure(VolumeConfigureRequest request, StreamObserver<VolumeConfigureResponse> out) {
         respond(out, () -> VolumeConfigureResponse.newBuilder().setError(configure(request)).build());

@@ -35,15 +35,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The steps of a vacuum (check, compact, commit, clean up), which masters call.
+ * The vacuum steps that masters invoke: check, compact, commit and cleanup.
  *
- * <p>Source: docs/protocol/volume-server.md, Vacuum steps. Unlike in SeaweedFS, a live record that cannot be read
- * stops the vacuum, so that it can be repaired from another replica.
+ * <p>Source: docs/protocol/volume-server.md, Vacuum steps. Unlike in SeaweedFS, an unreadable live record aborts the
+ * vacuum, so that it can be repaired from another replica.
  */
 public final class VacuumRpcs {
     private static final Logger LOG = LoggerFactory.getLogger(VacuumRpcs.class);
     private static final int MAX_CONCURRENT = 8;
-    /** Bytes of the old file between two progress messages. */
+    /** Number of source bytes between progress messages. */
     private static final long REPORT_BYTES = 128L << 20;
 
     private final Store store;
@@ -55,8 +55,10 @@ public final class VacuumRpcs {
     private final LongTaskThreads threads = new LongTaskThreads("vacuum steps are", MAX_CONCURRENT);
 
     /**
-     * @param bytesPerSecond limit on the read rate of a vacuum; 0 for none
-     * @param stopping true when the server stops; no vacuum is committed then
+     * Creates the handler.
+     *
+     * @param bytesPerSecond the read rate limit per vacuum; 0 for none
+     * @param stopping true during shutdown, when no vacuum is committed
      */
     public VacuumRpcs(
             Store store, long bytesPerSecond, BooleanSupplier stopping, VacuumMetrics metrics, Ticker ticker) {
@@ -76,7 +78,7 @@ public final class VacuumRpcs {
     /**
      * Compacts the volume and reports progress.
      *
-     * @param cancelled polled during the work; true ends the compaction
+     * @param cancelled polled to detect cancellation
      */
     void compact(VacuumVolumeCompactRequest request, Consumer<VacuumVolumeCompactResponse> progress, BooleanSupplier cancelled)
             throws StatusException, IOException {
@@ -107,7 +109,11 @@ public final class VacuumRpcs {
         }
     }
 
-    /** @return the state after the commit; its read-only flag is that of the volume before */
+    /**
+     * Commits a compaction.
+     *
+     * @return the state after the commit; the read-only flag is the volume's value from before it
+     */
     VacuumVolumeCommitResponse commit(VacuumVolumeCommitRequest request) throws StatusException, IOException {
         Volume volume = mounted(request.getVolumeId());
         if (stopping.getAsBoolean()) throw failed("server is shutting down; volume " + volume.id() + " was left unchanged");
@@ -141,7 +147,7 @@ public final class VacuumRpcs {
         return VacuumVolumeCleanupResponse.getDefaultInstance();
     }
 
-    /** Sends progress messages. For the compacting thread. */
+    /** Sends progress messages. Confined to the compacting thread. */
     private static final class Reporter implements CompactObserver {
         private static final OperatingSystemMXBean MACHINE = ManagementFactory.getOperatingSystemMXBean();
 

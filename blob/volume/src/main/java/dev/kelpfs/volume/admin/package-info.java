@@ -1,6 +1,6 @@
 /**
- * The gRPC service of a volume server: masters and operators create, mount, mark and delete volumes through it. Start
- * at {@link dev.kelpfs.volume.admin.AdministrationService}; calls that Kelp does not support yet fail with
+ * The volume server's gRPC service, through which masters and operators create, mount, mark and delete volumes. Start
+ * at {@link dev.kelpfs.volume.admin.AdministrationService}. Calls that Kelp does not yet support fail with
  * UNIMPLEMENTED.
  *
  * <p>Source: docs/protocol/volume-server.md, gRPC interface.

@@ -38,15 +38,15 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * The source of a copy: reports the sizes of a volume's files and sends them. The volume can be read and written
- * meanwhile. Safe for all threads.
+ * The source side of a copy: reports the sizes of a volume's files and streams them. The volume remains readable and
+ * writable. Thread-safe.
  *
- * <p>Source: docs/protocol/volume-server.md, Copying volumes, Following changes.
+ * <p>Source: docs/protocol/volume-server.md, Copying volumes, Tailing a volume.
  */
 public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBase {
     private static final int MAX_CONCURRENT = 64;
     private static final int PIECE_BYTES = 1 << 20;
-    /** Bytes of an offset in the index files of this build. */
+    /** Width of an index offset in this build, in bytes. */
     private static final int OFFSET_BYTES = 4;
 
     private final Store store;
@@ -80,7 +80,7 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
     public void readVolumeFileStatus(ReadVolumeFileStatusRequest request, StreamObserver<ReadVolumeFileStatusResponse> out) {
         respond(out, () -> {
             Volume volume = mounted(request.getVolumeId());
-            // Both lengths must be from the same moment, or the copy would have index rows without records.
+            // Both lengths must be from the same instant, or the copy could have index rows without records.
             try (PinnedFiles files = volume.filesInUse().orElseThrow(() -> notFound(volume.id()))) {
                 VolumeNumbers numbers = volume.numbers();
                 return ReadVolumeFileStatusResponse.newBuilder()
@@ -144,7 +144,7 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
                 new TailSender(volume, request.getSinceNs(), response, Sleeper.sleeping()).run(request.getIdleTimeoutSeconds()));
     }
 
-    /** Sends the response of one call; throws if the volume cannot be read. */
+    /** Streams the response for one call; throws if the volume cannot be read. */
     @FunctionalInterface
     private interface Sending {
         void from(Volume volume) throws StatusException, IOException, InterruptedException;
@@ -162,7 +162,11 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
         }
     }
 
-    /** @param stopOffset unsigned; bytes from there on are not sent */
+    /**
+     * Streams a file.
+     *
+     * @param stopOffset the unsigned, exclusive end offset
+     */
     private static void send(SourceFile source, long stopOffset, StreamingResponse<CopyFileResponse> response, Metadata trailers)
             throws IOException {
         long end = Long.compareUnsigned(stopOffset, source.bytes()) < 0 ? stopOffset : source.bytes();

@@ -29,11 +29,17 @@ import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The target of a copy: gRPC calls that have this server fetch volumes and changes from another one. Safe for all threads. */
+/**
+ * The target side of a copy: gRPC calls that make this server fetch volumes and changes from another server.
+ * Thread-safe.
+ */
 public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(CopyTargetService.class);
     private static final int MAX_CONCURRENT = 16;
-    /** Bytes between two progress messages. SeaweedFS sends one for each 128 MiB, which says little about a slow copy. */
+    /**
+     * Number of bytes between progress messages. SeaweedFS sends one every 128 MiB, which is too coarse for a slow
+     * copy.
+     */
     private static final long REPORT_BYTES = 8L << 20;
 
     private final Store store;
@@ -47,8 +53,10 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
     private final LongTaskThreads threads = new LongTaskThreads("incoming copies are", MAX_CONCURRENT);
 
     /**
+     * Creates the service.
+     *
      * @param volumesChanged reports changed volumes to the master
-     * @param bytesPerSecond rate limit for requests without their own; 0 for none
+     * @param bytesPerSecond the default rate limit for requests that do not specify one; 0 for none
      */
     public static CopyTargetService of(
             Store store, StagedVolumes staged, Disk disk, RpcChannels channels, Ticker ticker, Runnable volumesChanged,
@@ -135,7 +143,7 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
         }
     }
 
-    /** Sends progress messages to the caller. For the copying thread. */
+    /** Sends progress messages to the caller. Confined to the copying thread. */
     private static final class Reporter implements LongConsumer {
         private final StreamingResponse<VolumeCopyResponse> response;
         private long reportedBytes;

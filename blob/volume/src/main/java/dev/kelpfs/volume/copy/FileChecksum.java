@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * Checksum of a whole file sent by CopyFile: CRC-32C, as 8 hexadecimal digits in the gRPC trailer
- * {@code kelp-file-crc32c}. SeaweedFS does not send it, and ignores it. Used by one thread.
+ * The checksum of a whole file sent by CopyFile: a CRC-32C, as 8 hex digits in the gRPC trailer
+ * {@code kelp-file-crc32c}. SeaweedFS neither sends nor checks it. Not thread-safe.
  */
 final class FileChecksum {
     private static final Metadata.Key<String> TRAILER = Metadata.Key.of("kelp-file-crc32c", Metadata.ASCII_STRING_MARSHALLER);
 
     private final CRC32C sum = new CRC32C();
 
-    /** Adds the remaining bytes; does not change the position of the buffer. */
+    /** Adds the buffer's remaining bytes without changing its position. */
     void add(ByteBuffer bytes) {
         sum.update(bytes.duplicate());
     }
@@ -24,7 +24,7 @@ final class FileChecksum {
         trailers.put(TRAILER, text());
     }
 
-    /** Reads the checksum of the sender; empty if it sent none. */
+    /** Returns the sender's checksum, or empty if it did not send one. */
     static Optional<String> in(Metadata trailers) {
         return Optional.ofNullable(trailers.get(TRAILER));
     }

@@ -31,9 +31,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /**
- * Copies files of volumes from other servers with the gRPC call CopyFile. Every fetched file is synced, read back, and
- * compared with the checksum that servers of Kelp send. Safe for all threads; blocks on network and disk, so call it on
- * a platform thread.
+ * Copies volume files from other servers using the CopyFile RPC. Every fetched file is synced, read back and compared
+ * with the checksum that Kelp servers send. Thread-safe. Blocks on network and disk I/O, so call it on a platform
+ * thread.
  */
 public final class FileFetcher {
     private static final int MAX_HOURS = 24;
@@ -49,14 +49,18 @@ public final class FileFetcher {
     }
 
     /**
-     * Rate limit, cancellation and progress of a copy.
+     * The rate limit, cancellation and progress hooks for a copy.
      *
-     * @param cancelled polled during the work; true ends it with a {@link WorkCancelledException}
-     * @param progress called with the number of bytes received of the current file
+     * @param cancelled polled during the copy; true aborts it with a {@link WorkCancelledException}
+     * @param progress called with the number of bytes received so far for the current file
      */
     public record Transfer(ByteRateLimiter rate, BooleanSupplier cancelled, LongConsumer progress) {}
 
-    /** @param bytesPerSecond rate limit for all files of the transfer together; 0 for none */
+    /**
+     * Creates a transfer.
+     *
+     * @param bytesPerSecond the combined rate limit for all its files; 0 for none
+     */
     public Transfer transfer(long bytesPerSecond, BooleanSupplier cancelled, LongConsumer progress) {
         ByteRateLimiter rate = new ByteRateLimiter(bytesPerSecond, ticker, Sleeper.sleeping(), () -> check(cancelled));
         return new Transfer(rate, cancelled, progress);
@@ -69,18 +73,18 @@ public final class FileFetcher {
     /**
      * A fetched file.
      *
-     * @param modifiedEpochSeconds modification time, which the new file has too
-     * @param checksum CRC-32C of the new file, as it was read back
-     * @param compared true if it equals the checksum of the source; false if the source sent none, as SeaweedFS
+     * @param modifiedEpochSeconds the source's modification time, also applied to the new file
+     * @param checksum the CRC-32C of the new file as read back
+     * @param compared true if it matched the source's checksum; false if the source sent none, as with SeaweedFS
      */
     public record Fetched(long bytes, long modifiedEpochSeconds, String checksum, boolean compared) {}
 
     /**
      * Copies one file.
      *
-     * @param target must not exist; deleted again if this fails
+     * @param target must not exist; deleted on failure
      * @return empty if the source has no such file and the request allows that
-     * @throws IOException if the source refused or broke off, the disk failed, or the copy differs from what was sent
+     * @throws IOException if the source rejects or aborts the call, on a disk error, or on a checksum mismatch
      */
     public Optional<Fetched> fetch(ServerAddress source, CopyFileRequest request, Path target, Transfer transfer) throws IOException {
         boolean complete = false;
@@ -144,7 +148,11 @@ public final class FileFetcher {
         }
     }
 
-    /** Reads a file of another server without storing it. @return its CRC-32C */
+    /**
+     * Reads a file from another server without storing it.
+     *
+     * @return its CRC-32C
+     */
     public String checksum(ServerAddress source, CopyFileRequest request, Transfer transfer) throws IOException {
         FileChecksum sum = new FileChecksum();
         Context.CancellableContext call = Context.current().withCancellation();

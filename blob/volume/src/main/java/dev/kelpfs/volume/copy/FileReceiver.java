@@ -24,14 +24,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores one file of a volume that a client sends. It gets its final name when it is complete and synced; an incomplete
- * upload is deleted. Errors are reported in the response, as in SeaweedFS. Used by one call.
+ * Stores one volume file uploaded by a client. The file gets its final name once it is complete and synced; an
+ * incomplete upload is deleted. Errors are reported in the response, as in SeaweedFS. One instance per call.
  *
  * <p>Source: docs/protocol/volume-server.md, Copying volumes.
  */
 final class FileReceiver implements StreamObserver<ReceiveFileRequest> {
     private static final Pattern SUFFIX = Pattern.compile("\\.[A-Za-z0-9]+");
-    /** Files that a mounted volume uses; they must not be replaced. */
+    /** Files that a mounted volume uses, which must not be replaced. */
     private static final Set<String> IN_USE = Set.of(".dat", ".idx", ".vif", ".cpd", ".cpx", ".cpc", ".note");
 
     private final Store store;
@@ -81,7 +81,7 @@ final class FileReceiver implements StreamObserver<ReceiveFileRequest> {
         return path.resolveSibling(path.getFileName() + ".tmp");
     }
 
-    /** Chooses the path of the file; empty if it is refused. */
+    /** Chooses the destination path, or returns empty if the file is rejected. */
     private Optional<Path> place(ReceiveFileInfo info) throws IOException {
         VolumeName name;
         try {
@@ -145,7 +145,7 @@ final class FileReceiver implements StreamObserver<ReceiveFileRequest> {
         }
     }
 
-    /** The client has disconnected. */
+    /** Called when the client disconnects. */
     @Override
     public void onError(Throwable broken) {
         abort();

@@ -40,8 +40,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Compares the replicas of volumes and makes them equal: digests of their contents, which are known without reading the disk, and changes
- * of single records. Safe for all threads.
+ * Supports comparing and reconciling replicas. Provides content digests, which are available without reading the disk,
+ * and conditional changes to individual records. Thread-safe.
  *
  * <p>Source: docs/protocol/volume-server.md, Copying volumes.
  */
@@ -56,7 +56,11 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
     private final long bytesPerSecond;
     private final LongTaskThreads threads = new LongTaskThreads("checksum comparisons are", MAX_CONCURRENT);
 
-    /** @param bytesPerSecond rate at which checksums are read; 0 for no limit */
+    /**
+     * Creates the service.
+     *
+     * @param bytesPerSecond the rate limit for reading checksums; 0 for none
+     */
     public ReplicaService(Store store, Ticker ticker, long bytesPerSecond) {
         this.store = store;
         this.ticker = ticker;
@@ -76,7 +80,7 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
                 });
             }
             for (Volume volume : volumes) {
-                // One whose file was removed is not there: another copy may take its place.
+                // Omit a volume whose file has disappeared, so that another replica can replace it.
                 if (!volume.readOnly().has(ReadOnlyCause.VANISHED)) response.addVolumes(message(volume, request.getVolumeIdsCount() > 0));
             }
             return response.build();

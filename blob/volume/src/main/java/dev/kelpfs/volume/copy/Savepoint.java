@@ -18,16 +18,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An earlier state of the copies of volumes, to which they can return. Updates extend the files of a copy or replace all of them. So the
- * lengths that the files had are enough, and the replaced files, which are moved here. For one thread, which blocks.
+ * A savepoint to which volume copies can be rolled back. Updates either extend a copy's files or replace all of them,
+ * so it is enough to record the file lengths and move replaced files here. Not thread-safe; methods block.
  *
- * <p>The directory {@code .kelp-savepoint} has the replaced files, and a file {@code state}. Its first line is the label of the savepoint.
- * Then there is one line for each volume: length of the data file, length of the index, and name, separated by spaces.
+ * <p>The {@code .kelp-savepoint} directory holds the replaced files and a {@code state} file. Its first line is the
+ * savepoint's label, followed by one line per volume with the data file length, index length and name, separated by
+ * spaces.
  */
 final class Savepoint {
     static final String DIRECTORY = ".kelp-savepoint";
 
-    /** What a copy was then. */
+    /** A copy's state at the savepoint. */
     private record Past(VolumeName name, long datBytes, long idxBytes) {}
 
     private final Disk disk;
@@ -44,7 +45,11 @@ final class Savepoint {
         this.directory = copies.resolve(DIRECTORY);
     }
 
-    /** @param copies the directory of the store */
+    /**
+     * Loads the savepoint, if there is one.
+     *
+     * @param storeDirectory the store's directory
+     */
     static Savepoint open(Disk disk, Store store, Path copies) throws IOException {
         Savepoint savepoint = new Savepoint(disk, store, copies);
         savepoint.read();
@@ -76,12 +81,16 @@ final class Savepoint {
         }
     }
 
-    /** What the state belongs to; empty if there is none. */
+    /** Returns the savepoint's label, or an empty string if there is no savepoint. */
     String label() {
         return label;
     }
 
-    /** Remembers the present state of all copies instead of an earlier one. @param newLabel one line, not empty */
+    /**
+     * Records the current state of all copies, replacing any earlier savepoint.
+     *
+     * @param newLabel a single, non-empty line
+     */
     void set(String newLabel) throws IOException {
         release();
         StringBuilder text = new StringBuilder(newLabel).append('\n');
@@ -102,9 +111,9 @@ final class Savepoint {
         label = newLabel;
     }
 
-    /** Forgets the earlier state. */
+    /** Discards the savepoint. */
     void release() throws IOException {
-        // Without this file the others mean nothing, also after a crash.
+        // Delete the state file first: without it the other files are ignored, even after a crash.
         disk.delete(state());
         if (disk.isDirectory(directory)) disk.syncDirectory(directory);
         disk.deleteTree(directory);
@@ -112,7 +121,11 @@ final class Savepoint {
         label = "";
     }
 
-    /** Takes the files of a copy that will be replaced, if the earlier state needs them. @return whether it has taken them */
+    /**
+     * Moves the files of a copy that is about to be replaced into the savepoint, if it needs them.
+     *
+     * @return whether the files were moved
+     */
     boolean keep(VolumeId id) throws IOException {
         Past past = volumes.get(id);
         if (past == null) return false;
@@ -120,7 +133,7 @@ final class Savepoint {
         VolumeFiles files = place(past);
         if (disk.exists(kept.dat()) || !disk.exists(files.dat())) return false;
         store.unmount(id);
-        // The data file moves last, and first on its way back. So all are here if it is here.
+        // The data file is moved in last and moved out first, so its presence implies that all files are here.
         moveOthers(files, kept);
         syncDirectories();
         disk.rename(files.dat(), kept.dat());
@@ -128,7 +141,7 @@ final class Savepoint {
         return true;
     }
 
-    /** Gives back what {@link #keep} took, and mounts it. */
+    /** Restores the files moved by {@link #keep} and mounts the volume. */
     void putBack(VolumeId id) throws IOException {
         Past past = volumes.get(id);
         if (past == null) throw new IllegalArgumentException("volume " + id + " is not in the savepoint");
@@ -140,27 +153,28 @@ final class Savepoint {
         store.mount(id);
     }
 
-    /** After a kill in the middle of {@link #keep} or {@link #putBack}. */
+    /** Recovers from a crash in the middle of {@link #keep} or {@link #restore}. */
     private void finishMoves() throws IOException {
         for (Past past : volumes.values()) {
             if (!disk.exists(kept(past).dat()) && others(kept(past)).stream().anyMatch(disk::exists)) putBack(past.name.id());
         }
     }
 
-    /** Returns to the earlier state. Volumes that came later stay as they are. */
+    /** Rolls back to the savepoint. Volumes added since are left unchanged. */
     void rollBack() throws IOException {
         for (Past past : volumes.values()) {
             VolumeFiles files = place(past);
             VolumeId id = past.name.id();
             if (disk.exists(kept(past).dat())) {
                 store.delete(id, false);
-                // After a power loss, the mark of a removal would take along what is put back.
+                // Otherwise, after a power loss, a surviving removal marker would cause the restored files to be
+                // deleted.
                 syncDirectories();
                 putBack(id);
             }
             store.unmount(id);
             if (!truncate(files.dat(), past.datBytes)) throw new IOException(files.dat() + " is shorter than it was at the savepoint");
-            // A crash may have damaged the index. Without one, the store makes it from the data.
+            // A crash may have corrupted the index. If it is deleted, the store rebuilds it from the data.
             if (!truncate(files.idx(), past.idxBytes)) disk.delete(files.idx());
             store.mount(id);
             if (store.volume(id).isEmpty()) throw new IOException("cannot roll back the copy of volume " + id + " to the savepoint");
@@ -168,7 +182,11 @@ final class Savepoint {
         release();
     }
 
-    /** @return false if the file is shorter */
+    /**
+     * Truncates a file to the given length.
+     *
+     * @return false if the file is shorter
+     */
     private boolean truncate(Path path, long bytes) throws IOException {
         try (DiskFile file = disk.open(path, Open.READ_WRITE)) {
             if (file.size() > bytes) {
@@ -187,7 +205,7 @@ final class Savepoint {
         return new VolumeFiles(past.name, directory, directory);
     }
 
-    /** All files but that with the data. */
+    /** Returns all of a volume's files except the data file. */
     private static List<Path> others(VolumeFiles files) {
         return List.of(files.idx(), files.vif(), files.tombstones());
     }

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A file of a volume that another server copies. It stays readable until it is closed, also if the volume is vacuumed or
- * unmounted meanwhile.
+ * A volume file being copied by another server. It stays readable until closed, even if the volume is vacuumed or
+ * unmounted.
  *
  * @param bytes its length when it was opened
  */
@@ -36,8 +36,8 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
     /**
      * Opens the requested file.
      *
-     * @return empty if there is none and the request allows that
-     * @throws StatusException if the request names a file that cannot be copied
+     * @return empty if it does not exist and the request allows that
+     * @throws StatusException if the requested file cannot be copied
      */
     static Optional<SourceFile> open(Store store, Disk disk, CopyFileRequest request) throws StatusException, IOException {
         if (!SUFFIX.matcher(request.getExt()).matches()) {

@@ -19,19 +19,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Volumes whose files are uploaded one by one, for example by a client that has decoded a volume itself. They are
- * served after the client has reported them complete; a restart deletes incomplete ones. Safe for all threads.
+ * Volumes whose files are uploaded individually, for example by a client that decoded a volume itself. They are served
+ * once the client reports them complete; a restart deletes incomplete ones. Thread-safe.
  *
  * <p>Source: docs/protocol/volume-server.md, Copying volumes.
  */
 public final class StagedVolumes implements AutoCloseable {
     private static final int MAX_VOLUMES = 100;
-    /** After this time an incomplete volume is deleted. */
+    /** Incomplete volumes are deleted after this time. */
     private static final Duration TIMEOUT = Duration.ofHours(12);
 
     private final Store store;
     private final Ticker ticker;
-    /** Guarded by this. */
     @GuardedBy("this")
     private final Map<VolumeId, Staged> staged = new HashMap<>();
 
@@ -43,11 +42,11 @@ public final class StagedVolumes implements AutoCloseable {
     }
 
     /**
-     * Where to write a file of a volume that is not served here.
+     * Returns the staging path for a file of a volume that is not served here.
      *
      * @param suffix {@code .dat}, {@code .idx} or {@code .vif}
-     * @param bytes length of the file
-     * @throws IOException if there is no room, or files of the volume are here already
+     * @param bytes the file's length
+     * @throws IOException if there is not enough space or the volume already has files here
      */
     synchronized Path place(VolumeName name, String suffix, DiskType type, long bytes) throws IOException {
         for (Staged old : List.copyOf(staged.values())) {
@@ -76,13 +75,14 @@ public final class StagedVolumes implements AutoCloseable {
     }
 
     /**
-     * Serves a volume after all its files were uploaded. @throws IOException if one is missing, or the volume cannot be
-     * opened
+     * Starts serving a volume after all its files have been uploaded.
+     *
+     * @throws IOException if a file is missing or the volume cannot be opened
      */
     public synchronized Volume serve(VolumeId id) throws IOException {
         Staged known = staged.get(id);
         if (known == null) throw new IOException("no files of volume " + id + " have been uploaded to this server");
-        // Opened once before, so that a missing or damaged file leaves everything as it is.
+        // Test-open the volume first, so that a missing or corrupt file leaves everything unchanged.
         known.volume.open().unmount(false);
         staged.remove(id);
         try (IncomingVolume volume = known.volume) {

@@ -18,18 +18,18 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Applies changes from another replica of a volume to the local one, in their order. */
+/** Applies changes from another replica to the local one, in order. */
 record TailReceiver(RpcChannels channels) {
     private static final Path RECEIVED = Path.of("tail");
-    /** The longest valid record: lengths of bodies are signed 32-bit numbers. */
+    /** Maximum valid record size, since body lengths are signed 32-bit numbers. */
     private static final long MAX_RECORD_BYTES = (1L << 31) - 1;
 
     /**
-     * Receives and applies changes until none have come for some time.
+     * Receives and applies changes until the stream goes idle.
      *
-     * @param sinceEpochNanos only changes appended after this time
-     * @param idleSeconds ends after this many seconds without changes; 0 to go on until {@code cancelled}
-     * @return the number of changes
+     * @param sinceEpochNanos only changes appended after this time are fetched
+     * @param idleSeconds stop after this many seconds without changes; 0 to continue until {@code cancelled}
+     * @return the number of changes applied
      */
     long follow(Volume volume, ServerAddress source, long sinceEpochNanos, int idleSeconds, BooleanSupplier cancelled) throws IOException {
         VolumeTailSenderRequest request = VolumeTailSenderRequest.newBuilder()

@@ -20,8 +20,8 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends the records that were appended to a volume after a given time, then new ones as they are appended, until there
- * are none for some time. Used once, by one thread.
+ * Streams the records appended to a volume after a given time, then follows new appends until the volume is idle for a
+ * while. Single use; not thread-safe.
  */
 final class TailSender {
     private static final int PIECE_BYTES = 1 << 20;
@@ -32,7 +32,10 @@ final class TailSender {
     private final Sleeper pause;
     private final ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
 
-    /** Everything up to this offset was sent, which is valid until the next vacuum, and everything up to the time below. */
+    /**
+     * Everything up to this offset has been sent. The offset is valid until the next vacuum, after which the timestamp
+     * below is used.
+     */
     private long sentEnd;
     private int revision = -1;
     private long sinceEpochNanos;
@@ -44,7 +47,11 @@ final class TailSender {
         this.pause = pause;
     }
 
-    /** @param idleSeconds ends after this many seconds without new records; 0 to go on until the client disconnects */
+    /**
+     * Runs the stream.
+     *
+     * @param idleSeconds stop after this many seconds without new records; 0 to continue until the client disconnects
+     */
     void run(int idleSeconds) throws StatusException, IOException, InterruptedException {
         long idleNanos = 0;
         while (idleSeconds == 0 || idleNanos <= TimeUnit.SECONDS.toNanos(idleSeconds)) {
@@ -90,12 +97,12 @@ final class TailSender {
                     .build());
         }
         if (version != RecordVersion.V3) return;
-        // A vacuum changes the offsets of records, but not their times.
+        // A vacuum changes record offsets but preserves their timestamps.
         long timeAt = record.offset() + NeedleHeader.BYTES + record.bodyBytes() + Integer.BYTES;
         sinceEpochNanos = Math.max(sinceEpochNanos, read(records, timeAt, Long.BYTES).getLong(0));
     }
 
-    /** The buffer is reused by the next call. */
+    /** Reads a range into a buffer that the next call reuses. */
     private ByteBuffer read(AppendedRecords records, long offset, int bytes) throws IOException {
         piece.clear().limit(bytes);
         while (piece.hasRemaining()) records.read(piece, offset + piece.position());

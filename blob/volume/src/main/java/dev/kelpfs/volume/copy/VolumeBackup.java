@@ -53,8 +53,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies of volumes in a directory that no server uses. The first copy of a volume is complete; later ones fetch only what was appended
- * since, unless the volume was vacuumed. After a crash the old copy is there, or the new one. For one thread, which blocks.
+ * Maintains backup copies of volumes in a directory that no server uses. The first backup of a volume is full; later
+ * ones are incremental unless the volume has been vacuumed. A crash leaves either the old or the new copy. Not
+ * thread-safe; methods block.
  */
 public final class VolumeBackup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeBackup.class);
@@ -78,7 +79,11 @@ public final class VolumeBackup implements AutoCloseable {
         this.savepoint = savepoint;
     }
 
-    /** @throws IOException if another process uses the directory, or it cannot be read */
+    /**
+     * Opens a backup directory.
+     *
+     * @throws IOException if it is unreadable or in use by another process
+     */
     public static VolumeBackup open(Path directory, StoreEnvironment environment, RpcChannels channels) throws IOException {
         DataDirectoryOptions options =
                 new DataDirectoryOptions(directory, DiskType.HDD, MAX_VOLUMES, new MinFreeSpace(0, 0), List.of());
@@ -94,48 +99,56 @@ public final class VolumeBackup implements AutoCloseable {
     }
 
     /**
-     * Remembers the present state of all copies, unless one of that label is remembered already. Until it is released, it takes the room of
-     * the copies that are replaced.
+     * Creates a savepoint of all copies, unless one with this label already exists. Until it is released, replaced
+     * copies keep using disk space.
      *
-     * @param label one line, not empty
+     * @param label a single, non-empty line
      */
     public void setSavepoint(String label) throws IOException {
         if (!savepoint.label().equals(label)) savepoint.set(label);
     }
 
-    /** Returns to the remembered state, if it has this label, and forgets it. @return false if it has another one, or there is none */
+    /**
+     * Rolls back to the savepoint and releases it, if it has this label.
+     *
+     * @return false if there is no savepoint or it has a different label
+     */
     public boolean rollBack(String label) throws IOException {
         if (!savepoint.label().equals(label) || label.isEmpty()) return false;
         savepoint.rollBack();
         return true;
     }
 
-    /** Forgets the remembered state, if there is one. */
+    /** Releases the savepoint, if there is one. */
     public void releaseSavepoint() throws IOException {
         savepoint.release();
     }
 
     /**
-     * The state of a copy.
+     * The state of a copy after an update.
      *
-     * @param complete whether all was copied, not only what is new
-     * @param copiedBytes of the data file
-     * @param files that are not deleted
+     * @param complete whether this was a full rather than an incremental copy
+     * @param copiedBytes number of data file bytes copied
+     * @param files number of live files
      */
     public record Result(VolumeFiles location, boolean complete, long copiedBytes, long datBytes, long files) {}
 
-    /** Is told how far a copy is. */
+    /** Receives the progress of a copy. */
     @FunctionalInterface
     public interface Watcher {
-        /** @param bytes of the data file that were received, of {@code all} that are to come */
+        /**
+         * Reports progress.
+         *
+         * @param bytes number of data file bytes received so far, out of {@code all}
+         */
         void received(long bytes, long all);
     }
 
     /**
-     * Brings the copy of a volume up to date.
+     * Brings a volume's copy up to date.
      *
-     * @param source a server that has it
-     * @throws IOException if the server refuses or does not respond, or the disk fails
+     * @param source a server that has the volume
+     * @throws IOException if the server rejects a call or does not respond, or on a disk error
      */
     public Result update(VolumeId id, ServerAddress source, Watcher watcher) throws IOException {
         try {
@@ -163,9 +176,9 @@ public final class VolumeBackup implements AutoCloseable {
     }
 
     /**
-     * Takes the files of a volume that were made elsewhere on this file system, in place of the copy that is there.
+     * Replaces a volume's copy with files created elsewhere on the same file system.
      *
-     * @param made not mounted; moved
+     * @param source the files to move, which must not be mounted
      */
     public Result take(VolumeFiles made) throws IOException {
         VolumeId id = made.name().id();
@@ -174,7 +187,7 @@ public final class VolumeBackup implements AutoCloseable {
         return result(id, true, bytes);
     }
 
-    /** Makes a new copy of a volume. */
+    /** Creates a new copy of a volume. */
     private interface Replacement<E extends Exception> {
         void run() throws IOException, E;
     }
@@ -202,7 +215,10 @@ public final class VolumeBackup implements AutoCloseable {
         }
     }
 
-    /** The run of the encoder from whose shards a copy was made; 0 if it was not made of shards, or there is no copy. */
+    /**
+     * Returns the encoder run whose shards a copy was decoded from, or 0 if there is no copy or it was not decoded from
+     * shards.
+     */
     public long encoderRun(VolumeId id) throws IOException {
         Optional<Volume> copy = store.volume(id);
         if (copy.isEmpty()) return 0;
@@ -210,7 +226,7 @@ public final class VolumeBackup implements AutoCloseable {
         return coding == null ? 0 : coding.encodeEpochNanos();
     }
 
-    /** Deletes files from a copy, if it has them, as they were deleted at the source. */
+    /** Applies deletions from the source to a copy, ignoring files that it does not have. */
     public void delete(VolumeId id, long[] keys) throws IOException {
         Optional<Volume> copy = store.volume(id);
         if (copy.isEmpty()) return;
@@ -227,16 +243,16 @@ public final class VolumeBackup implements AutoCloseable {
         store.delete(id, false);
     }
 
-    /** The files of all copies. */
+    /** Returns the files of all copies. */
     public List<VolumeFiles> volumes() {
         return store.volumes().stream().map(Volume::files).toList();
     }
 
     /**
-     * Whether a server has the volume that a copy was made of, or that was made of the copy, perhaps with later changes.
+     * Returns whether a server has the volume that a copy was taken from or restored to, possibly with later changes.
      *
-     * @param id of a copy
-     * @throws IOException if the server does not have a volume of this id, or does not respond
+     * @param id the id of a copy
+     * @throws IOException if the server has no volume with this id or does not respond
      */
     public boolean isOn(ServerAddress server, VolumeId id) throws IOException {
         Volume copy = store.volume(id).orElseThrow(() -> new IOException("no copy of volume " + id + " exists"));
@@ -250,7 +266,10 @@ public final class VolumeBackup implements AutoCloseable {
         }
     }
 
-    /** Whether the index at a server begins with that of the copy. Lengths alone may fit another volume of the same id. */
+    /**
+     * Returns whether the copy's index is a prefix of the server's. Lengths alone could match a different volume with
+     * the same id.
+     */
     private boolean hasSameStart(Volume copy, ServerAddress server, ReadVolumeFileStatusResponse status) throws IOException {
         long bytes = copy.numbers().idxBytes();
         FileChecksum expected = new FileChecksum();
@@ -267,7 +286,7 @@ public final class VolumeBackup implements AutoCloseable {
         return stub(server).readVolumeFileStatus(ReadVolumeFileStatusRequest.newBuilder().setVolumeId(id.bits()).build());
     }
 
-    /** Whether a copy has this file, and it is not deleted there. */
+    /** Returns whether a copy contains this file and it is not deleted. */
     public boolean has(FileId file) {
         Optional<Volume> copy = store.volume(file.volume());
         if (copy.isEmpty() || !(copy.get().find(file.key()) instanceof FindResult.Hit found)) return false;
@@ -292,9 +311,9 @@ public final class VolumeBackup implements AutoCloseable {
     }
 
     /**
-     * Adds what is new to the data file, then replaces the index.
+     * Appends the new data to the data file, then replaces the index.
      *
-     * @throws DamagedRecordException if the result is not what the server has, so that everything must be copied
+     * @throws CorruptRecordException if the result does not match the server's volume, so that a full copy is needed
      */
     private void append(Volume old, ReadVolumeFileStatusResponse status, ServerAddress source, LongConsumer progress) throws IOException {
         long datBytes = old.numbers().datBytes();
@@ -310,7 +329,7 @@ public final class VolumeBackup implements AutoCloseable {
             Iterator<VolumeIncrementalCopyResponse> pieces = stub(source).volumeIncrementalCopy(request);
             while (pieces.hasNext()) {
                 ByteBuffer piece = pieces.next().getFileContent().asReadOnlyByteBuffer();
-                // What was stored since the status is left to the next time.
+                // Anything stored since the status call is left for the next update.
                 piece.limit((int) Math.min(piece.limit(), newBytes - copied));
                 int length = piece.remaining();
                 dat.write(piece, datBytes + copied);
@@ -337,7 +356,10 @@ public final class VolumeBackup implements AutoCloseable {
         disk.syncDirectory(place.indexDirectory());
     }
 
-    /** Replicas store files that come at the same time in different orders. The copy of one cannot be continued from the other then. */
+    /**
+     * Replicas may store concurrent writes in different orders, in which case a copy of one cannot be continued from
+     * another.
+     */
     private void requireSameStart(VolumeFiles place, ServerAddress source) throws IOException {
         boolean isSame = true;
         try (DiskFile old = disk.open(place.idx(), Open.READ); DiskFile next = disk.open(place.stagedIdx(), Open.READ)) {
@@ -362,7 +384,7 @@ public final class VolumeBackup implements AutoCloseable {
         if (store.volume(id).isEmpty()) throw new IOException("cannot open the copy of volume " + id + ": " + result);
     }
 
-    /** Reads the records of all rows from a number on. */
+    /** Verifies the records of all rows starting at the given one. */
     private void verify(VolumeId id, long firstRow) throws IOException {
         Volume volume = store.volume(id).orElseThrow();
         try (DiskFile idx = disk.open(volume.files().idx(), Open.READ)) {

@@ -38,15 +38,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies a volume from another server to this one. The copy is mounted after it was compared with its source. An older
- * local copy is served until then, and kept if the copy fails.
+ * Copies a volume from another server to this one. The copy is mounted after it has been verified against its source.
+ * Any existing local replica is served until then, and is kept if the copy fails.
  *
  * <p>Source: docs/protocol/volume-server.md, Copying volumes.
  */
 final class VolumeCopier {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeCopier.class);
     private static final int STATUS_SECONDS = 60;
-    /** The copy is restarted if the source vacuums the volume meanwhile. */
+    /** The copy is retried if the source vacuums the volume during the transfer. */
     private static final int TRIES = 3;
 
     private final Store store;
@@ -64,7 +64,7 @@ final class VolumeCopier {
     /**
      * The parameters of a copy.
      *
-     * @param diskType empty for that of the source
+     * @param diskType empty to use the source's disk type
      * @param bytesPerSecond 0 for no limit
      */
     record CopyParameters(VolumeId id, ServerAddress source, Optional<DiskType> diskType, long bytesPerSecond) {}
@@ -72,8 +72,8 @@ final class VolumeCopier {
     /**
      * Copies and mounts the volume.
      *
-     * @param progress called with the number of bytes received of the data file
-     * @param cancelled polled during the work; true ends it and deletes what was copied
+     * @param progress called with the number of data file bytes received
+     * @param cancelled polled during the copy; true aborts it and deletes the partial data
      */
     Volume copy(CopyParameters parameters, LongConsumer progress, BooleanSupplier cancelled) throws StatusException, IOException {
         FileFetcher.Transfer transfer = files.transfer(parameters.bytesPerSecond, cancelled, progress);
@@ -81,12 +81,13 @@ final class VolumeCopier {
             ReadVolumeFileStatusResponse status = status(parameters);
             try (IncomingVolume incoming = reserve(parameters, status)) {
                 fetch(parameters, status, incoming, transfer);
-                // Fails if the volume was deleted at the source meanwhile; the copy must not bring it back.
+                // Fails if the volume was deleted at the source during the copy, which must not resurrect it.
                 status(parameters);
                 if (cancelled.getAsBoolean()) throw new WorkCancelledException();
                 boolean isFirst = store.volume(parameters.id).isEmpty();
                 Volume copy = store.accept(incoming);
-                // To serve a large volume takes seconds. Who gave up meanwhile does not bring the copy up to date, so it would lack files.
+                // Mounting a large volume takes seconds. A caller that cancelled in that time will not run the
+                // catch-up, so the replica would be missing files.
                 if (!isFirst || !cancelled.getAsBoolean()) return copy;
                 store.delete(parameters.id, false);
                 throw new WorkCancelledException();
@@ -158,8 +159,8 @@ final class VolumeCopier {
     }
 
     /**
-     * Verifies the checksum of every record, because a source of SeaweedFS sends none for whole files. A damaged
-     * record is read again from the source; if it is damaged there too, the copy is accepted.
+     * Verifies every record's checksum, because a SeaweedFS source sends no whole-file checksums. If a record is
+     * corrupt, the source is read again; the copy is accepted if the source has the same corruption.
      */
     private void verify(
             IncomingVolume incoming, CopyParameters parameters, CopyFileRequest dat, FileFetcher.Fetched fetched,

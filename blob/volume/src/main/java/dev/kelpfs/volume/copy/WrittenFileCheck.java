@@ -9,29 +9,37 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Syncs a file and reads it back while it is still being written. A copy would take twice as long if that began only after the last byte.
- * Used by the thread that writes the file.
+ * Syncs and reads back a file while it is still being written. Starting only after the last byte would double the time
+ * of a copy. Confined to the thread that writes the file.
  */
 final class WrittenFileCheck implements AutoCloseable {
-    /** Shorter steps would sync too often. */
+    /** Smaller steps would sync too often. */
     private static final long STEP_BYTES = 32 << 20;
     private static final int PIECE_BYTES = 1 << 20;
 
     private final DiskFile file;
     private final BooleanSupplier cancelled;
     private final FileChecksum sum = new FileChecksum();
-    /** The last step that was started; empty before the first. Only one runs at a time, so it may use the fields. */
+    /**
+     * The most recently started step, or null before the first. Only one runs at a time, so it may safely use the
+     * fields.
+     */
     private @Nullable FutureTask<@Nullable Void> step;
     private long checked;
 
-    /** @param cancelled polled during the work; true ends it with a {@link dev.kelpfs.storage.throttle.WorkCancelledException} */
+    /**
+     * Creates the check.
+     *
+     * @param cancelled polled during the work; true aborts it with a
+     *     {@link dev.kelpfs.storage.throttle.WorkCancelledException}
+     */
     WrittenFileCheck(DiskFile file, BooleanSupplier cancelled) {
         this.file = file;
         this.cancelled = cancelled;
     }
 
     /**
-     * Tells that the file has been written up to {@code end}. Never waits.
+     * Reports that the file has been written up to {@code end}. Never blocks.
      *
      * @throws IOException if an earlier part could not be synced or read
      */
@@ -46,7 +54,11 @@ final class WrittenFileCheck implements AutoCloseable {
         Thread.ofPlatform().name("kelp-copy-check").daemon().start(step);
     }
 
-    /** Waits until the whole file is durable and read. @return its CRC-32C, see {@link FileChecksum} */
+    /**
+     * Waits until the whole file has been synced and read back.
+     *
+     * @return its CRC-32C; see {@link FileChecksum}
+     */
     String finish(long bytes) throws IOException {
         await();
         check(bytes);
@@ -66,7 +78,9 @@ final class WrittenFileCheck implements AutoCloseable {
         }
     }
 
-    /** Waits for the thread that reads; the file must not be closed before. A cancelled copy ends it soon. */
+    /**
+     * Waits for the reader thread, which exits promptly if the copy was cancelled. The file must stay open until then.
+     */
     @Override
     public void close() {
         boolean interrupted = false;

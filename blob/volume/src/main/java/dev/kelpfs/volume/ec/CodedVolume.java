@@ -10,7 +10,7 @@ import dev.kelpfs.storage.volume.FoundNeedle;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Reads and deletes files of one erasure-coded volume. Safe for all threads. */
+/** Reads and deletes files in one erasure-coded volume. Thread-safe. */
 public final class CodedVolume {
     private final EcVolume volume;
     private final ShardReads reads;
@@ -36,8 +36,8 @@ public final class CodedVolume {
     }
 
     /**
-     * For a deletion of a file that is not found: if it was deleted here, the other servers are told again, as the first try may have
-     * reached none of them. May block.
+     * Handles the deletion of a file that was not found. If it is already deleted locally, the deletion is resent to
+     * the other servers, since the first attempt may have reached none of them. May block.
      *
      * @throws IOException if too few servers recorded the deletion
      */
@@ -45,15 +45,15 @@ public final class CodedVolume {
         if (volume.isDeleted(key.bits())) delete(key);
     }
 
-    /** The shards and index on this server. */
+    /** Returns the local shards and index. */
     public EcVolume local() {
         return volume;
     }
 
     /**
-     * Looks a file up without blocking; reading its record may block all the same.
+     * Looks up a file without blocking; reading its record may still block.
      *
-     * @return {@link Lookup.Later} if the lookup would block
+     * @return {@link Lookup.WouldBlock} if the lookup would block
      */
     public Lookup findNow(NeedleKey key) throws IOException {
         if (!journals.isDone(volume.id())) return new Lookup.Later();
@@ -61,13 +61,16 @@ public final class CodedVolume {
         return entry == EcVolume.WOULD_BLOCK ? new Lookup.Later() : lookup(key, entry, reads.source(volume, key.bits()));
     }
 
-    /** Looks a file up; may block. Empty if it does not exist or was deleted. */
+    /** Looks up a file; may block. Returns empty if it does not exist or was deleted. */
     public Optional<FoundNeedle> find(NeedleKey key) throws IOException {
         if (!journals.isDone(volume.id())) journals.await(volume);
         return found(lookup(key, volume.find(key.bits()), reads.source(volume, key.bits())));
     }
 
-    /** The same for a file whose record is damaged: it is reconstructed from the other shards, and the damaged one is restored soon. */
+    /**
+     * Like {@link #find}, but for a file with a corrupt record: reconstructs it from the other shards and schedules a
+     * repair of the corrupt shard.
+     */
     public Optional<FoundNeedle> findRebuilt(NeedleKey key) throws IOException {
         long entry = volume.find(key.bits());
         if (IndexEntry.isLive(entry)) {
@@ -92,7 +95,7 @@ public final class CodedVolume {
         /** The file does not exist or was deleted. */
         record Missing() implements Lookup {}
 
-        /** The lookup would block; call {@link #find}. */
+        /** The lookup would block; call {@link #find} instead. */
         record Later() implements Lookup {}
     }
 }

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The erasure-coded volumes of which this server has at least one shard. Missing shards are read from other servers.
- * Safe for all threads.
+ * The erasure-coded volumes that have at least one shard on this server. Shards that are not local are read from other
+ * servers. Thread-safe.
  */
 public final class CodedVolumes {
     private final EcStore store;
@@ -28,10 +28,12 @@ public final class CodedVolumes {
     private final IndexRecovery indexes;
 
     /**
-     * @param hasPlainCopies asks a master whether the volume still has replicas that are not erasure-coded; true if no
-     *     master responds
-     * @param self {@code host:port} under which the masters list this server
-     * @param scrubBytesPerSecond speed at which shards are compared with their checksums; 0 for no limit
+     * Creates the collection.
+     *
+     * @param hasPlainReplicas queries a master for whether the volume still has regular replicas; true if no master
+     *     responds
+     * @param self supplies the {@code host:port} under which the masters list this server
+     * @param scrubBytesPerSecond the rate limit for verifying shard checksums; 0 for no limit
      */
     public CodedVolumes(
             EcStore store, RpcChannels channels, FileFetcher files, ShardLocations locations, Predicate<VolumeId> hasPlainCopies,
@@ -46,34 +48,38 @@ public final class CodedVolumes {
         this.healing = new ShardHealing(store, reads, calls, locations, self, ticker, scrubBytesPerSecond);
     }
 
-    /** Empty if this server has no shard of it; never blocks. */
+    /** Returns the volume, or empty if this server has none of its shards. Never blocks. */
     public Optional<CodedVolume> volume(VolumeId id) {
         return store.volume(id).map(volume -> new CodedVolume(volume, reads, deletions, journals, healing));
     }
 
-    /** Reads the shards of a volume from all servers, without reconstructing damaged or lost ones. */
+    /** Returns a source that reads a volume's shards from all servers without reconstructing corrupt or lost ones. */
     ShardSource stored(EcVolume volume) {
         return reads.stored(volume);
     }
 
-    /** Compares the shards of a volume on this server with their checksums, and restores damaged ones. */
+    /** Verifies a volume's local shards against their checksums and repairs corrupt ones. */
     ShardHealing.Result heal(EcVolume volume, BooleanSupplier cancelled) throws IOException {
         return healing.run(volume, cancelled);
     }
 
-    /** Copies the missing index of local shards. @throws IOException if no other server has it */
+    /**
+     * Fetches the missing index for local shards.
+     *
+     * @throws IOException if no other server has it
+     */
     void fetchIndex(VolumeName volume, BooleanSupplier cancelled) throws IOException {
         indexes.fetch(volume, cancelled);
     }
 
-    /** Shards of a volume were added or removed: drops the cached state of the volume. */
+    /** Invalidates a volume's cached state after shards were added or removed. */
     void changed(VolumeId volume) {
         locations.forget(volume);
         deletions.forget(volume);
         journals.forget(volume);
     }
 
-    /** Called when a master has accepted this server. It may have missed deletions while it was disconnected. */
+    /** Called when a master accepts this server, which may have missed deletions while disconnected. */
     public void reconnected() {
         journals.forgetAll();
     }

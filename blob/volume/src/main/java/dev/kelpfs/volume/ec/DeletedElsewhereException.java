@@ -2,7 +2,7 @@ package dev.kelpfs.volume.ec;
 
 import java.io.IOException;
 
-/** The file was deleted; another server has recorded the deletion, which this one missed. */
+/** Thrown when another server has recorded a deletion of the file that this server missed. */
 public final class DeletedElsewhereException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -14,9 +14,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Deletes files of erasure-coded volumes. The deletion is sent to every server with a shard, and acknowledged when at
- * least one other has recorded it durably. Servers that were down fetch missed deletions later ({@link JournalSync}).
- * Safe for all threads that may block.
+ * Deletes files from erasure-coded volumes. The deletion is sent to every shard holder and acknowledged once at least
+ * one other server has recorded it durably. Servers that were down fetch missed deletions later ({@link JournalSync}).
+ * Thread-safe; methods block.
  */
 final class EcDeletions {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -26,12 +26,14 @@ final class EcDeletions {
     private final Predicate<VolumeId> hasPlainCopies;
     private final Supplier<String> self;
 
-    /** Volumes that have no replicas but their shards, according to a master; this does not change while they are mounted. */
+    /** Volumes that a master has confirmed to have no regular replicas. This cannot change while they are mounted. */
     private final Set<VolumeId> sealed = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param hasPlainCopies asks a master whether the volume still has replicas that are not erasure-coded; true if no
-     *     master responds
+     * Creates the deleter.
+     *
+     * @param hasPlainReplicas queries a master for whether the volume still has regular replicas; true if no master
+     *     responds
      */
     EcDeletions(ShardCalls calls, ShardLocations locations, Predicate<VolumeId> hasPlainCopies, Supplier<String> self) {
         this.calls = calls;
@@ -40,7 +42,11 @@ final class EcDeletions {
         this.self = self;
     }
 
-    /** @throws IOException if too few servers recorded the deletion; it can be retried */
+    /**
+     * Deletes a file.
+     *
+     * @throws IOException if too few servers recorded the deletion; safe to retry
+     */
     void delete(EcVolume volume, long keyBits) throws IOException {
         VolumeId id = volume.id();
         if (!sealed.contains(id)) {
@@ -50,7 +56,8 @@ final class EcDeletions {
             sealed.add(id);
         }
         volume.delete(keyBits);
-        // Only now, and not from the cache: a server that joins after this lookup finds the deletion in the journal.
+        // Look up the holders only now, bypassing the cache: a server that joins after this lookup will find the
+        // deletion in the journal.
         Set<ServerAddress> others = others(locations.holdersNow(id));
         if (others.isEmpty()) return;
         try (ParallelCalls<ServerAddress> deletions = new ParallelCalls<>()) {
@@ -67,7 +74,7 @@ final class EcDeletions {
         }
     }
 
-    /** Drops the cached state: the volume may have been decoded before its shards return. */
+    /** Invalidates the cached state, since the volume may be decoded before its shards return. */
     void forget(VolumeId volume) {
         sealed.remove(volume);
     }

@@ -64,10 +64,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The gRPC calls for shards. Calls that read or write whole shards run on a platform thread each, and are cancelled
- * when the client disconnects. Safe for all threads.
+ * The gRPC calls for shards. Calls that read or write whole shards each run on a platform thread and are cancelled when
+ * the client disconnects. Thread-safe.
  *
- * <p>Source: docs/protocol/erasure-coding.md, Calls about shards.
+ * <p>Source: docs/protocol/erasure-coding.md, Shard RPCs.
  */
 public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(EcRpcs.class);
@@ -84,7 +84,11 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
     private final long bytesPerSecond;
     private final LongTaskThreads threads = new LongTaskThreads("shard operations are", MAX_CONCURRENT);
 
-    /** @param bytesPerSecond rate limit for copies of shards whose request has none of its own; 0 for none */
+    /**
+     * Creates the service.
+     *
+     * @param bytesPerSecond the default rate limit for shard copies that do not specify one; 0 for none
+     */
     public EcRpcs(
             Store store, StagedVolumes staged, CodedVolumes coded, Runnable volumesChanged, FileFetcher files, long bytesPerSecond) {
         this.store = store;
@@ -107,7 +111,11 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
         });
     }
 
-    /** Makes all shards of a plain volume. @throws StatusException if it is not here, or too much is under way */
+    /**
+     * Generates all shards of a regular volume.
+     *
+     * @throws StatusException if the volume is not on this server or too many operations are running
+     */
     void encode(int id, String collection, ShardRatio ratio, BooleanSupplier cancelled) throws StatusException, IOException {
         Volume volume = plain(id, collection);
         threads.run("kelp-encode-" + volume.id(), () -> {
@@ -202,9 +210,9 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
     }
 
     /**
-     * Mounts shards that lack their index, which comes from another server.
+     * Mounts shards whose index is missing, fetching the index from another server.
      *
-     * @param id of their volume; 0 for all, and then what cannot be mounted is only logged
+     * @param id the volume id, or 0 for all volumes, in which case failures are only logged
      */
     private void mountWithoutIndex(int id, BooleanSupplier cancelled) throws IOException {
         for (VolumeName name : shards.withoutIndex()) {

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Reads every file of an erasure-coded volume from its shards and compares it with its checksum. Safe for all threads. */
+/** Reads every file of an erasure-coded volume from its shards and verifies its checksum. Thread-safe. */
 final class EcScrub {
     private static final int MAX_DETAILS = 100;
 
@@ -22,12 +22,16 @@ final class EcScrub {
      * The result of a scrub.
      *
      * @param files number of files checked
-     * @param broken how many of them are damaged
-     * @param details descriptions of the first damaged files
+     * @param broken number of corrupt files
+     * @param details descriptions of the first few corrupt files
      */
     record Result(long files, long broken, List<String> details) {}
 
-    /** Compares the rows of the index with each other and with the length of the shards. @return what is wrong; empty if nothing is */
+    /**
+     * Checks that the index rows are sorted and fit within the shards.
+     *
+     * @return the problems found; empty if there are none
+     */
     static List<String> index(EcVolume volume) throws IOException {
         List<String> wrong = new ArrayList<>();
         long end = volume.layout().shardBytes() * volume.parameters().ratio().data();
@@ -45,10 +49,10 @@ final class EcScrub {
     }
 
     /**
-     * Checks all files that are not deleted.
+     * Verifies all live files.
      *
-     * @param source reads the shards; files with a missing part count as damaged
-     * @throws IOException if the index cannot be read, or the scrub was cancelled
+     * @param source reads the shards; files with a missing part count as corrupt
+     * @throws IOException if the index cannot be read or the scrub was cancelled
      */
     static Result run(EcVolume volume, ShardSource source, BooleanSupplier cancelled) throws IOException {
         WindowedFile data = new WindowedFile(new StripedFile(volume, source));
@@ -59,7 +63,7 @@ final class EcScrub {
             if (cancelled.getAsBoolean()) throw new IOException("scrub of " + volume + " was cancelled");
             if (!IndexEntry.isLive(volume.find(key))) return;
             counts[0]++;
-            // An empty file has no record, only a row in the index.
+            // An empty file has no record to verify, only an index row.
             if (IndexEntry.bodyBytes(entry) == 0) return;
             try {
                 RecordReader.verify(

@@ -15,8 +15,8 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 
 /**
- * Erasure coding with any ratio of data and parity shards. Servers of SeaweedFS lack this service, and read only volumes of 10 and 4.
- * Safe for all threads.
+ * Erasure coding with arbitrary ratios of data to parity shards. SeaweedFS servers lack this service and can read only
+ * 10+4 volumes. Thread-safe.
  */
 public final class EncodingService extends EncodingsGrpc.EncodingsImplBase {
     private final EcStore shards;

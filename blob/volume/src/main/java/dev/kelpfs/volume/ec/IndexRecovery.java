@@ -16,8 +16,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Fetches the missing index of local shards from another server with shards of the volume. Without it they cannot be
- * served. Safe for all threads.
+ * Fetches the missing index for local shards from another shard holder. The shards cannot be served without it.
+ * Thread-safe.
  */
 final class IndexRecovery {
     private final EcStore store;
@@ -32,7 +32,11 @@ final class IndexRecovery {
         this.self = self;
     }
 
-    /** @throws IOException if no server has a usable index */
+    /**
+     * Fetches a volume's index.
+     *
+     * @throws IOException if no server has a usable index
+     */
     void fetch(VolumeName name, BooleanSupplier cancelled) throws IOException {
         Set<ServerAddress> holders = new LinkedHashSet<>();
         for (List<ServerAddress> servers : locations.holdersNow(name.id()).values()) holders.addAll(servers);

@@ -21,10 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches deletions that this server has missed while it was down, disconnected, or had no shard of the volume. Each
- * volume is compared with the other servers that hold it; reads wait a limited time for that. Servers that are down or do
- * not respond may be the only ones that know of a deletion, so further rounds follow until they were compared, too, or
- * their shards were restored elsewhere. Safe for all threads.
+ * Fetches deletions that this server missed while it was down, disconnected or held no shard of the volume. Each
+ * volume's journal is synced with the other shard holders, and reads wait a bounded time for that. An unreachable
+ * server may be the only one that knows of a deletion, so the sync is retried until it has been reached too or its
+ * shards have been restored elsewhere. Thread-safe.
  */
 final class JournalSync {
     private static final Logger LOG = LoggerFactory.getLogger(JournalSync.class);
@@ -38,7 +38,7 @@ final class JournalSync {
     private final Supplier<String> self;
     private final Ticker ticker;
 
-    /** The running or completed comparison of each volume. Cleared when this server may have missed deletions. */
+    /** The running or completed sync for each volume. Cleared whenever this server may have missed deletions. */
     private final ConcurrentHashMap<VolumeId, CountDownLatch> runs = new ConcurrentHashMap<>();
 
     JournalSync(EcStore store, ShardLocations locations, FileFetcher files, Supplier<String> self, Ticker ticker) {
@@ -49,24 +49,24 @@ final class JournalSync {
         this.ticker = ticker;
     }
 
-    /** Called when this server may have missed deletions: every volume is compared again at its next read. */
+    /** Resyncs all volumes. Called when this server may have missed deletions. */
     void forgetAll() {
         runs.clear();
         for (EcVolume volume : store.volumes()) startComparison(volume);
     }
 
-    /** A single volume is compared again at its next read. Rounds that are under way go on until then. */
+    /** Makes the next read resync one volume. A sync in progress continues until then. */
     void forget(VolumeId volume) {
         runs.remove(volume);
     }
 
-    /** Whether the first round of the volume is over, so that its files can be read at once. */
+    /** Returns whether the volume's first round has finished, so that reads need not wait. */
     boolean isDone(VolumeId volume) {
         CountDownLatch run = runs.get(volume);
         return run != null && run.getCount() == 0;
     }
 
-    /** Waits a limited time until the volume is compared. If the other servers do not respond, the local state is used. */
+    /** Waits a bounded time for the volume to sync. If the other servers do not respond, the local state is used. */
     void await(EcVolume volume) throws IOException {
         try {
             if (!startComparison(volume).await(READ_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
@@ -78,7 +78,7 @@ final class JournalSync {
         }
     }
 
-    /** The latch opens after the first round. */
+    /** Starts a sync if none is running, and returns a latch that opens after its first round. */
     private CountDownLatch startComparison(EcVolume volume) {
         CountDownLatch run = new CountDownLatch(1);
         CountDownLatch earlier = runs.putIfAbsent(volume.id(), run);
@@ -91,7 +91,7 @@ final class JournalSync {
         Set<ServerAddress> compared = new HashSet<>();
         Duration pause = FIRST_PAUSE;
         try {
-            // Later rounds have more time, as no read waits for them and a long journal may need it.
+            // Later rounds get a longer timeout, since no read is waiting and a long journal may need it.
             while (!compare(volume, compared, pause.compareTo(READ_TIMEOUT) > 0 ? pause : READ_TIMEOUT)) {
                 run.countDown();
                 ticker.sleep(pause);
@@ -107,10 +107,10 @@ final class JournalSync {
     }
 
     /**
-     * One round: fetches the deletions of the servers that the masters list now.
+     * Runs one round, fetching deletions from the servers that the masters currently list.
      *
-     * @param compared servers that need not be asked again; this round adds to them
-     * @return true if every shard has a server, and none of these is left to ask
+     * @param compared the servers already synced, to which this round adds
+     * @return true if every shard has a holder and all holders are synced
      */
     private boolean compare(EcVolume volume, Set<ServerAddress> compared, Duration longest) throws IOException {
         Map<Integer, List<ServerAddress>> holders = locations.holdersNow(volume.id());
@@ -119,13 +119,14 @@ final class JournalSync {
         boolean isListed = others.removeIf(server -> server.http().equals(self.get()));
         others.removeAll(compared);
         List<ServerAddress> responded = fetchDeletions(volume, others, longest);
-        // Until the masters list this server, it is not sent new deletions: everybody has to be asked again then.
+        // Until the masters list this server it receives no new deletions, so all servers must be queried again after
+        // that.
         if (!isListed) return false;
         compared.addAll(responded);
         return responded.size() == others.size() && holders.size() >= volume.parameters().ratio().total();
     }
 
-    /** @return the servers that have sent theirs */
+    /** Fetches deletions from the given servers and returns those that responded. */
     private List<ServerAddress> fetchDeletions(EcVolume volume, Set<ServerAddress> servers, Duration longest) throws IOException {
         try (ParallelCalls<ServerAddress> calls = new ParallelCalls<>()) {
             for (ServerAddress server : servers) {

@@ -24,11 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks up the servers with the shards of a volume: at the master that gets this server's heartbeats, then at the other
- * known masters. Safe for all threads.
+ * Looks up a volume's shard holders, first on the master that receives this server's heartbeats and then on the other
+ * known masters. Thread-safe.
  *
- * @param current the master at which this server is registered now
- * @param others masters to try after it
+ * @param current the master with which this server is currently registered
+ * @param others the fallback masters
  */
 public record MasterShardLookups(
         Supplier<Optional<ServerAddress>> current, Supplier<List<ServerAddress>> others, RpcChannels channels)
@@ -51,7 +51,7 @@ public record MasterShardLookups(
         return Optional.empty();
     }
 
-    /** Whether a server has a replica of the volume that is not erasure-coded; true also if no master responds. */
+    /** Returns whether any server has a regular replica of the volume. Also returns true if no master responds. */
     public boolean hasPlainCopies(VolumeId volume) {
         VolumeListRequest request = VolumeListRequest.newBuilder().setVolumeId(volume.bits()).build();
         for (ServerAddress master : masters()) {

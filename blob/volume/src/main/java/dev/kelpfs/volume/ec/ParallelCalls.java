@@ -11,17 +11,17 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls several servers at the same time and uses the first responses; the remaining calls are interrupted at the end.
- * Each call has a virtual thread. Used by one thread.
+ * Calls several servers concurrently, one virtual thread per call, and uses the first responses. Calls still running
+ * are interrupted on close. Not thread-safe.
  *
- * @param <T> a response
+ * @param <T> the response type
  */
 final class ParallelCalls<T> implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final List<Thread> threads = new ArrayList<>();
 
-    /** Guarded by the lock, as all below. */
+    /** Guarded by {@code lock}, as are all fields below. */
     @GuardedBy("lock")
     private final List<T> answers = new ArrayList<>();
     @GuardedBy("lock")
@@ -31,7 +31,7 @@ final class ParallelCalls<T> implements AutoCloseable {
     @GuardedBy("lock")
     private @Nullable DeletedElsewhereException deletion;
 
-    /** Starts a call; an {@link IOException} counts as no response. */
+    /** Starts a call. An {@link IOException} counts as no response. */
     void start(Callable<T> question) {
         lock.lock();
         try {
@@ -66,10 +66,10 @@ final class ParallelCalls<T> implements AutoCloseable {
     }
 
     /**
-     * Waits for a number of responses.
+     * Waits for the given number of responses.
      *
-     * @throws DeletedElsewhereException as soon as one server reports that the file was deleted
-     * @return false if there are fewer after that time, or as soon as too many others have failed
+     * @return false on timeout, or as soon as too many calls have failed
+     * @throws DeletedElsewhereException as soon as any server reports that the file was deleted
      */
     boolean await(int wanted, Duration longest) throws IOException {
         long left = longest.toNanos();
@@ -89,7 +89,7 @@ final class ParallelCalls<T> implements AutoCloseable {
         }
     }
 
-    /** Waits until every call has its response or has failed, at most for that time. */
+    /** Waits until every call has completed or failed, up to the timeout. */
     void awaitAll(Duration longest) throws IOException {
         long left = longest.toNanos();
         lock.lock();
@@ -103,7 +103,7 @@ final class ParallelCalls<T> implements AutoCloseable {
         }
     }
 
-    /** The responses so far, in the order of their arrival. */
+    /** Returns the responses so far, in arrival order. */
     List<T> responses() {
         lock.lock();
         try {
@@ -113,7 +113,7 @@ final class ParallelCalls<T> implements AutoCloseable {
         }
     }
 
-    /** Why the other calls failed, for error messages. */
+    /** Returns why the other calls failed, for use in error messages. */
     String failures() {
         lock.lock();
         try {

@@ -14,7 +14,11 @@ final class RemoteShardFiles {
 
     private RemoteShardFiles() {}
 
-    /** @param bytesPerSecond rate limit for all files together; 0 for none */
+    /**
+     * Returns a source for one server's files.
+     *
+     * @param bytesPerSecond the combined rate limit for all files; 0 for none
+     */
     static EcFileSource from(
             ServerAddress server, VolumeName name, FileFetcher files, long bytesPerSecond, BooleanSupplier cancelled) {
         FileFetcher.Transfer transfer = files.transfer(bytesPerSecond, cancelled, _ -> { });

@@ -35,8 +35,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes plain copies of erasure-coded volumes for a backup, one after the other, in a directory for temporary files. It needs room for
- * twice the data of the largest volume. For one thread, which blocks.
+ * Decodes erasure-coded volumes into regular copies for backup, one at a time, in a temporary directory. Needs space
+ * for twice the data of the largest volume. Not thread-safe; methods block.
  */
 public final class ShardBackup implements AutoCloseable {
     private static final int MOST_VOLUMES = 10;
@@ -53,7 +53,11 @@ public final class ShardBackup implements AutoCloseable {
         this.files = files;
     }
 
-    /** @param directory deleted first, with all that an earlier process has left, and at the end */
+    /**
+     * Opens the working directory.
+     *
+     * @param directory deleted on open, to clear any leftovers, and again on close
+     */
     public static ShardBackup open(Path directory, StoreEnvironment environment, RpcChannels channels) throws IOException {
         Disk disk = environment.disk();
         disk.deleteTree(directory);
@@ -64,26 +68,26 @@ public final class ShardBackup implements AutoCloseable {
     }
 
     /**
-     * A coded volume in its present state.
+     * The current state of an erasure-coded volume.
      *
-     * @param plain the files of a plain volume with the same data, which is not mounted; empty if the run is that of the known copy, or no
-     *     file is left in the volume
-     * @param deletedKeys of the files that were deleted since the volume was coded
+     * @param plain the unmounted files of an equivalent regular volume; empty if the encoder run matches the existing
+     *     copy or the volume has no live files
+     * @param deletedKeys the keys deleted since the volume was encoded
      */
     public record Copy(Optional<VolumeFiles> plain, long[] deletedKeys) {}
 
     /**
-     * Copies a volume from its shards. If some are lost, they are computed from the others.
+     * Copies a volume from its shards, rebuilding any lost ones from the rest.
      *
-     * @param shards which shards each server has, in the bits of {@link ShardBits}
-     * @param knownRun the run of the encoder of which there is a copy; 0 for none
-     * @throws IOException if too few shards can be read, or the disk failed
+     * @param shards each server's shards, as a {@link ShardBits} mask
+     * @param knownRun the encoder run of the existing copy; 0 for none
+     * @throws IOException if too few shards are readable, or on a disk error
      */
     public Copy copy(VolumeName name, Map<ServerAddress, Integer> shards, long knownRun) throws IOException {
         try {
             return decode(name, shards, knownRun);
         } finally {
-            // Also after a failure: while servers are away, the shards of all volumes would fill the disk.
+            // Also on failure: while servers are down, the leftover shards of all volumes would fill the disk.
             store.shards().remove(name, -1);
         }
     }
@@ -108,7 +112,11 @@ public final class ShardBackup implements AutoCloseable {
         return new Copy(live == 0 ? Optional.empty() : Optional.of(new VolumeFiles(name, directory, directory)), deleted);
     }
 
-    /** Each server may know deletions that the others have missed. @return the servers that answer, with their shards */
+    /**
+     * Fetches the journal from every server, since any of them may have deletions that the others missed.
+     *
+     * @return the servers that responded, with their shards
+     */
     private Map<ServerAddress, Integer> receiveJournals(VolumeName name, Map<ServerAddress, Integer> shards) throws IOException {
         Map<ServerAddress, Integer> answering = new LinkedHashMap<>();
         IOException last = null;
@@ -132,7 +140,7 @@ public final class ShardBackup implements AutoCloseable {
     private void receiveShards(VolumeName name, Map<ServerAddress, Integer> shards, ShardRatio ratio) throws IOException {
         int have = 0;
         IOException last = null;
-        // Parity shards only if data shards are missing.
+        // Fetch parity shards only if data shards are missing.
         for (int wanted : new int[] {ratio.dataBits(), ratio.allBits() & ~ratio.dataBits()}) {
             for (Map.Entry<ServerAddress, Integer> server : shards.entrySet()) {
                 for (int number : ShardBits.numbers(server.getValue() & wanted & ~have)) {

@@ -19,10 +19,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The gRPC client for shards on other volume servers. Each call blocks its thread and can be interrupted. Safe for all
- * threads.
- */
+/** gRPC client for shards on other volume servers. Calls block and are interruptible. Thread-safe. */
 final class ShardCalls {
     private static final Duration CHECK_TIMEOUT = Duration.ofHours(1);
 
@@ -32,15 +29,15 @@ final class ShardCalls {
         this.channels = channels;
     }
 
-    /** A byte range of a shard. */
+    /** A byte range in a shard. */
     record ShardRange(VolumeId volume, int shard, long offset, int bytes, long encodeEpochNanos) {}
 
     /**
-     * Reads a byte range of a shard.
+     * Reads a byte range from a shard.
      *
-     * @param keyBits key of the file that it is read for; 0 for none
-     * @throws DeletedElsewhereException if that server has recorded that the file was deleted
-     * @throws IOException if it does not have the shard, or does not respond
+     * @param keyBits the key of the file being read; 0 for none
+     * @throws DeletedElsewhereException if the server has recorded the file as deleted
+     * @throws IOException if it does not have the shard or does not respond
      */
     byte[] read(ServerAddress server, ShardRange range, long keyBits, Duration longest) throws IOException {
         VolumeEcShardReadRequest request = VolumeEcShardReadRequest.newBuilder()
@@ -68,7 +65,11 @@ final class ShardCalls {
         return bytes.array();
     }
 
-    /** Has a server record the deletion of a file. @throws IOException if it does not, or does not respond */
+    /**
+     * Records a file's deletion on a server.
+     *
+     * @throws IOException if the server fails or does not respond
+     */
     void delete(ServerAddress server, VolumeId volume, String collection, long keyBits, int version, Duration longest) throws IOException {
         VolumeEcBlobDeleteRequest request = VolumeEcBlobDeleteRequest.newBuilder()
                 .setVolumeId(volume.bits()).setCollection(collection).setFileKey(keyBits).setVersion(version).build();
@@ -80,7 +81,7 @@ final class ShardCalls {
         }
     }
 
-    /** Has a server compare its shards of a volume with their checksums, and restore what is damaged. */
+    /** Makes a server verify its shards of a volume against their checksums and repair any corruption. */
     void compareWithChecksums(ServerAddress server, VolumeId volume) throws IOException {
         try {
             VolumeServerGrpc.newBlockingStub(channels.to(server))
@@ -92,7 +93,7 @@ final class ShardCalls {
         }
     }
 
-    /** Shards for messages. */
+    /** Formats a shard mask for messages. */
     static String text(int bits) {
         return Arrays.toString(ShardBits.numbers(bits));
     }

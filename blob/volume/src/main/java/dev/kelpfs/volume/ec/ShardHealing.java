@@ -28,15 +28,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds damaged blocks of shards by their checksums and reconstructs them from other shards: on request, and after a
- * read has found a damaged record. Safe for all threads.
+ * Detects corrupt shard blocks by checksum and reconstructs them from other shards, on request or after a read finds a
+ * corrupt record. Thread-safe.
  */
 final class ShardHealing {
     private static final Logger LOG = LoggerFactory.getLogger(ShardHealing.class);
     private static final int WINDOW_BYTES = 1 << 20;
-    /** Time between two checks of a volume, because many reads may find the same damage. */
+    /** Minimum time between checks of a volume, because many reads may hit the same corruption. */
     private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(5);
-    /** The pause after a check is at least this many times as long as the check. */
+    /** The delay after a check is at least this multiple of the check's duration. */
     private static final int PAUSE_PER_CHECK = 10;
 
     private final EcStore store;
@@ -48,13 +48,17 @@ final class ShardHealing {
     private final long bytesPerSecond;
 
     /**
-     * Shards in which reads have found damage since the last check began, one bit for each. A volume is in this map while a thread checks
-     * it. Guarded by itself.
+     * Bit masks of the shards in which reads have found corruption since the last check began. A volume is present
+     * while a thread is checking it. Guarded by its own monitor.
      */
     @GuardedBy("suspects")
     private final Map<VolumeId, Integer> suspects = new HashMap<>();
 
-    /** @param bytesPerSecond read rate limit of the check; 0 for none */
+    /**
+     * Creates the healer.
+     *
+     * @param bytesPerSecond the read rate limit for checks; 0 for none
+     */
     ShardHealing(
             EcStore store, ShardReads reads, ShardCalls calls, ShardLocations locations, Supplier<String> self, Ticker ticker,
             long bytesPerSecond) {
@@ -70,8 +74,8 @@ final class ShardHealing {
     /**
      * The result of repairing the local shards.
      *
-     * @param brokenBits shards that are still damaged, one bit for each
-     * @param details what was damaged and repaired, for messages
+     * @param brokenBits bit mask of the shards that are still corrupt
+     * @param details descriptions of the corruption and repairs
      */
     record Result(int brokenBits, List<String> details) {
         Result {
@@ -79,7 +83,7 @@ final class ShardHealing {
         }
     }
 
-    /** Verifies all local shards of a volume, and repairs damaged blocks. */
+    /** Verifies all local shards of a volume and repairs corrupt blocks. */
     Result run(EcVolume volume, BooleanSupplier cancelled) throws IOException {
         ShardCheck check = store.check(volume);
         ShardCheck.Result found = check.run(new ByteRateLimiter(bytesPerSecond, ticker, Sleeper.sleeping(), () -> {
@@ -98,7 +102,7 @@ final class ShardHealing {
         return new Result(broken, details);
     }
 
-    /** Other shards may be damaged too, so different combinations are tried until the checksum is correct. */
+    /** Other shards may be corrupt too, so try different combinations until the checksum matches. */
     private boolean restore(EcVolume volume, ShardCheck check, DamagedBlock block) throws IOException {
         ByteBuffer content = ByteBuffer.allocate(block.bytes());
         for (int without = -1; without < volume.parameters().ratio().total(); without++) {
@@ -119,9 +123,9 @@ final class ShardHealing {
     }
 
     /**
-     * Has the shards checked that contain a damaged record, also on other servers. Returns at once.
+     * Asynchronously checks the shards that contain a corrupt record, including those on other servers.
      *
-     * @param offset of the record in the data file
+     * @param offset the record's offset in the data file
      */
     void suspect(EcVolume volume, long offset, long bytes) {
         int shards = 0;
@@ -139,7 +143,7 @@ final class ShardHealing {
             for (int shards = takeSuspects(volume.id()); shards != 0; shards = takeSuspects(volume.id())) {
                 long startNanos = ticker.nanos();
                 check(volume, shards);
-                // Damage that cannot be repaired is found again by each read; the disks must have time for others.
+                // Every read rediscovers unrepairable corruption, so back off to leave the disks time for other work.
                 Duration pause = Duration.ofNanos(ticker.since(startNanos).toNanos() * PAUSE_PER_CHECK);
                 ticker.sleep(pause.compareTo(BETWEEN_CHECKS) > 0 ? pause : BETWEEN_CHECKS);
             }
@@ -148,7 +152,7 @@ final class ShardHealing {
         }
     }
 
-    /** The shards to check next. If there are none, the next damaged read starts another thread. */
+    /** Returns the shards to check next. If there are none, the next corrupt read starts a new thread. */
     private int takeSuspects(VolumeId volume) {
         synchronized (suspects) {
             int shards = suspects.getOrDefault(volume, 0);

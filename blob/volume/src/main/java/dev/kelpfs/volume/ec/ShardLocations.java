@@ -17,23 +17,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Caches which servers hold which shards. Entries are looked up again after some seconds, in the background, so that reads never wait for
- * a slow master. A read from a wrong server fails and does no harm. Safe for all threads.
+ * Caches which servers hold which shards. Entries are refreshed in the background after a few seconds, so that reads do
+ * not wait for a slow master. A read from the wrong server fails harmlessly. Thread-safe.
  */
 public final class ShardLocations {
     private static final Logger LOG = LoggerFactory.getLogger(ShardLocations.class);
     private static final Duration FRESH = Duration.ofSeconds(10);
-    /** An older entry is not used before it was looked up again: servers that are gone by now would have to be waited for. */
+    /** Older entries must be refreshed before use, to avoid waiting on servers that have since gone down. */
     private static final Duration USABLE = Duration.ofMinutes(1);
-    /** Shortest time between two lookups because servers were slow or did not have their shards. */
+    /** Minimum interval between lookups triggered by slow servers or missing shards. */
     private static final Duration BETWEEN_SUSPICIONS = Duration.ofSeconds(1);
-    /** Shortest time between two lookups of a volume whose cached locations turned out to be wrong, or that no master answered. */
+    /**
+     * Minimum interval between lookups of a volume whose cached locations proved wrong or whose lookup got no response.
+     */
     private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
 
-    /** Looks locations up at the masters; may block. */
+    /** Looks up locations on the masters; may block. */
     @FunctionalInterface
     public interface Source {
-        /** Servers by shard number; empty if no master responded. */
+        /** Returns the servers by shard number, or empty if no master responded. */
         Optional<Map<Integer, List<ServerAddress>>> ask(VolumeId volume);
     }
 
@@ -47,12 +49,14 @@ public final class ShardLocations {
     }
 
     /**
-     * @param lookup number of the lookup, from 1 for each volume
-     * @param answered false if no master responded, so that the holders are those of an earlier lookup
+     * The result of a lookup.
+     *
+     * @param lookup the lookup's sequence number, starting at 1 for each volume
+     * @param responded false if no master responded, in which case the holders are from an earlier lookup
      */
     private record Found(Map<Integer, List<ServerAddress>> holders, long atNanos, long lookup, boolean answered) {}
 
-    /** The cached locations of one volume. One thread looks them up at a time. */
+    /** The cached locations of one volume. Only one thread performs a lookup at a time. */
     private final class CacheEntry {
         private final VolumeId volume;
         private final AtomicBoolean refreshing = new AtomicBoolean();
@@ -74,7 +78,7 @@ public final class ShardLocations {
             return now.holders;
         }
 
-        /** Has the masters asked in the background, unless that was done a short time ago. */
+        /** Starts a background lookup, unless the entry is recent enough. */
         void refresh(Duration longest) {
             if (isYounger(found, longest) || !refreshing.compareAndSet(false, true)) return;
             Thread.ofVirtual().name("kelp-shards-of-" + volume).start(() -> {
@@ -86,14 +90,14 @@ public final class ShardLocations {
             });
         }
 
-        /** Asks the masters, unless another thread has just done so; waits for them. */
+        /** Queries the masters synchronously, unless another thread has just done so. */
         synchronized Map<Integer, List<ServerAddress>> lookUp(Duration longest) {
             Found before = found;
             if (before != null && isYounger(before, longest)) return before.holders;
             return ask(before);
         }
 
-        /** Asks the masters. Threads that wait for the same earlier lookup share the next one. */
+        /** Queries the masters. Threads waiting behind the same in-flight lookup share the next one. */
         Map<Integer, List<ServerAddress>> lookUpNow() {
             long earlier = lookupsBegun.get();
             synchronized (this) {
@@ -103,7 +107,7 @@ public final class ShardLocations {
             }
         }
 
-        /** Asks the masters, unless another thread has done so since these holders were found. */
+        /** Queries the masters, unless another thread has done so since the given holders were returned. */
         synchronized Map<Integer, List<ServerAddress>> lookUpInsteadOf(Map<Integer, List<ServerAddress>> wrong)
                 throws InterruptedException {
             Found before = found;
@@ -123,21 +127,24 @@ public final class ShardLocations {
         }
     }
 
-    /** Servers by shard number, maybe including this one; waits for a master only if nothing was known in the last minute. */
+    /**
+     * Returns the servers by shard number, possibly including this one. Waits for a master only if there is no entry
+     * from the last minute.
+     */
     Map<Integer, List<ServerAddress>> holders(VolumeId volume) {
         return cache.computeIfAbsent(volume, CacheEntry::new).holders();
     }
 
-    /** A server did not have the shard that it is listed with, or was slow: looks the locations up again in the background. */
+    /** Refreshes the locations in the background after a server was slow or did not have its listed shard. */
     void suspect(VolumeId volume) {
         cache.computeIfAbsent(volume, CacheEntry::new).refresh(BETWEEN_SUSPICIONS);
     }
 
     /**
-     * The holders that are known to the masters after a read by others has failed. It waits a moment if those were looked up just now, for
-     * example while a server started again.
+     * Returns fresh holders after a read using the cached ones has failed. Waits briefly if those were only just looked
+     * up, for example during a server restart.
      *
-     * @param wrong the result of {@link #holders} that the read used
+     * @param stale the result of {@link #holders} that the read used
      */
     Map<Integer, List<ServerAddress>> holdersInsteadOf(VolumeId volume, Map<Integer, List<ServerAddress>> wrong) throws IOException {
         try {
@@ -148,12 +155,15 @@ public final class ShardLocations {
         }
     }
 
-    /** As {@link #holders}, but by a lookup that began after this call; the last known ones if no master responds. */
+    /**
+     * Like {@link #holders}, but uses a lookup that starts after this call. Falls back to the last known holders if no
+     * master responds.
+     */
     Map<Integer, List<ServerAddress>> holdersNow(VolumeId volume) {
         return cache.computeIfAbsent(volume, CacheEntry::new).lookUpNow();
     }
 
-    /** Drops the entry of a volume that this server no longer has. */
+    /** Drops the entry for a volume that this server no longer has. */
     void forget(VolumeId volume) {
         cache.remove(volume);
     }

@@ -20,14 +20,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads byte ranges of shards: from the local disks, else from a server that holds the shard, else reconstructed from
- * the same range of other shards as soon as enough of them have arrived. Slow servers are not waited for. If all of
- * that fails, the locations are looked up again. Safe for all threads that may block.
+ * Reads byte ranges of shards, trying the local disks first, then a server that holds the shard, then reconstruction
+ * from the same range of other shards as soon as enough have arrived. Does not wait for slow servers. If everything
+ * fails, the shard locations are refreshed. Thread-safe; methods block.
  */
 final class ShardReads {
     private static final Logger LOG = LoggerFactory.getLogger(ShardReads.class);
 
-    /** How long to wait for the holder of a shard before reconstruction from other shards starts. */
+    /** How long to wait for a shard's holder before starting reconstruction from other shards. */
     private static final Duration HOLDER_TIMEOUT = Duration.ofMillis(150);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
@@ -35,14 +35,22 @@ final class ShardReads {
     private final ShardLocations locations;
     private final Supplier<String> self;
 
-    /** @param self {@code host:port} under which the masters list this server */
+    /**
+     * Creates the reader.
+     *
+     * @param self supplies the {@code host:port} under which the masters list this server
+     */
     ShardReads(ShardCalls client, ShardLocations locations, Supplier<String> self) {
         this.client = client;
         this.locations = locations;
         this.self = self;
     }
 
-    /** Reads the shards of a volume. @param keyBits the file that they are read for; 0 for none */
+    /**
+     * Returns a source for a volume's shards.
+     *
+     * @param keyBits the key of the file being read; 0 for none
+     */
     ShardSource source(EcVolume volume, long keyBits) {
         return (shard, offset, target) -> {
             int start = target.position();
@@ -56,7 +64,7 @@ final class ShardReads {
         };
     }
 
-    /** The same without reconstruction, so that damaged and lost shards are noticed. */
+    /** Like {@link #source}, but without reconstruction, so that corrupt and lost shards are detected. */
     ShardSource stored(EcVolume volume) {
         return (shard, offset, target) -> {
             if (volume.readShard(shard, offset, target)) return;
@@ -66,9 +74,9 @@ final class ShardReads {
     }
 
     /**
-     * The same, but every range is reconstructed from the other shards.
+     * Like {@link #source}, but always reconstructs from the other shards.
      *
-     * @param withoutBits shards that are not used, one bit for each
+     * @param excludedBits bit mask of the shards not to use
      */
     ShardSource rebuilt(EcVolume volume, long keyBits, int withoutBits) {
         return (shard, offset, target) -> {
@@ -100,7 +108,7 @@ final class ShardReads {
             if (!direct.isEmpty()) {
                 calls.start(() -> readFrom(direct, range, keyBits));
                 there = calls.await(1, HOLDER_TIMEOUT);
-                // If the shard has moved, only the first reads need the others.
+                // Refresh the locations, so that if the shard has moved, only the first reads need reconstruction.
                 if (!there) locations.suspect(volume.id());
             }
             if (!there) {
@@ -112,7 +120,7 @@ final class ShardReads {
         }
     }
 
-    /** Reads from the first server that responds with the data. */
+    /** Tries the servers in order and returns the first successful read. */
     private byte[] readFrom(List<ServerAddress> servers, ShardRange range, long keyBits) throws IOException {
         IOException last = new IOException("no other server has shard " + range.shard());
         for (ServerAddress server : servers) {
@@ -164,7 +172,7 @@ final class ShardReads {
         return computed;
     }
 
-    /** Removes this server, whose disks were read already. */
+    /** Filters out this server, whose disks have already been tried. */
     private Map<Integer, List<ServerAddress>> others(Map<Integer, List<ServerAddress>> holders) {
         String own = self.get();
         Map<Integer, List<ServerAddress>> others = new HashMap<>();

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Scrubs erasure-coded volumes at the requested depth. Damaged shards that checksums identify are repaired, and
- * reported only if that fails. Safe for all threads.
+ * Scrubs erasure-coded volumes at the requested depth. Corrupt shards identified by checksum are repaired, and reported
+ * as broken only if that fails. Thread-safe.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Scrub.
  */
@@ -22,7 +22,7 @@ final class ShardScrubs {
         this.coded = coded;
     }
 
-    /** Whether the mode is supported. */
+    /** Returns whether the mode is supported. */
     static boolean knows(VolumeScrubMode mode) {
         return switch (mode) {
             case INDEX, LOCAL, CHECKSUM, FULL -> true;
@@ -30,7 +30,11 @@ final class ShardScrubs {
         };
     }
 
-    /** Scrubs one volume and adds the results. @throws IOException if the index cannot be read, or this was cancelled */
+    /**
+     * Scrubs one volume and adds the results to the response.
+     *
+     * @throws IOException if the index cannot be read or the scrub was cancelled
+     */
     void run(EcVolume volume, VolumeScrubMode mode, BooleanSupplier cancelled, ScrubEcVolumeResponse.Builder answer) throws IOException {
         boolean broken = false;
         if (mode == VolumeScrubMode.FULL) {

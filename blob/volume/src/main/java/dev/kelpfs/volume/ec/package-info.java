@@ -1,7 +1,7 @@
 /**
- * Erasure-coded volumes: reads files from the shards on this and other servers, and has the gRPC calls that create,
- * move and repair shards. Start at {@link dev.kelpfs.volume.ec.CodedVolumes} for readers and at
- * {@link dev.kelpfs.volume.ec.EcRpcs} for calls.
+ * Erasure-coded volumes: reading files from local and remote shards, and the gRPC calls that create, move and repair
+ * shards. Start at {@link dev.kelpfs.volume.ec.ErasureCodedVolumes} for reads and {@link dev.kelpfs.volume.ec.EcRpcs}
+ * for the calls.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Shards.
  */

@@ -9,9 +9,9 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * The data of a record that was read into memory and verified. Owns the buffer.
+ * A record's data, read into memory and verified. Owns the buffer.
  *
- * @param closing runs when it is closed
+ * @param onClose run when this is closed
  */
 record BufferedData(NeedleMetadata metadata, ByteBuf data, Runnable closing) implements NeedleContent {
     BufferedData(NeedleMetadata metadata, ByteBuf data) {

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads and deletes chunked files: local chunks are read from their volumes, all others from the servers that have
- * them. Chunks may be manifests themselves. Safe for all threads that may block.
+ * Reads and deletes chunked files. Local chunks are read from their volumes and all others from the servers that hold
+ * them. Chunks may themselves be manifests. Thread-safe; methods block.
  *
  * <p>Source: docs/protocol/volume-server.md, Chunk manifests.
  */
@@ -42,9 +42,9 @@ final class ChunkedFiles {
     }
 
     /**
-     * Reads the manifest in a record; does not close the record.
+     * Reads the manifest in a record without closing the record.
      *
-     * @return empty if the data is not a manifest; the record is an ordinary file then
+     * @return empty if the data is not a manifest, in which case the record is an ordinary file
      * @throws HttpException 503 if manifest memory is exhausted
      */
     Optional<OpenManifest> manifest(NeedleContent record) throws IOException {
@@ -62,7 +62,7 @@ final class ChunkedFiles {
         }
     }
 
-    /** Reads the manifest in a file on this server; empty if the file does not exist or is not a manifest. */
+    /** Reads the manifest in a local file, or returns empty if the file does not exist or is not a manifest. */
     Optional<OpenManifest> manifestOf(FileId id) throws IOException {
         Optional<Volume> volume = store.volume(id.volume());
         if (volume.isEmpty() || !(volume.get().find(id.key()) instanceof FindResult.Hit(var needle))) return Optional.empty();
@@ -75,27 +75,31 @@ final class ChunkedFiles {
         }
     }
 
-    /** The same in a file of an erasure-coded volume. */
+    /** Like {@link #manifestOf}, but for a file in an erasure-coded volume. */
     Optional<OpenManifest> manifestIn(FoundNeedle needle, NeedleMetadata metadata) throws IOException {
         try (NeedleStream record = new NeedleStream(needle, metadata, new DiskThreadPool(Runnable::run), buffers, () -> { })) {
             return manifest(record);
         }
     }
 
-    /** Deletes a file that is on this server, and its copies; one that is not there is fine. */
+    /** Deletes a local file and its replicas. A missing file is not an error. */
     @FunctionalInterface
     interface LocalDelete {
-        /** @throws HttpException if it cannot be deleted */
+        /**
+         * Deletes one chunk.
+         *
+         * @throws HttpException if it cannot be deleted
+         */
         void delete(FileId chunk, ManifestPath path) throws InterruptedException;
     }
 
     /**
-     * Deletes all chunks of a manifest. After a failure, some chunks may be deleted already; the deletion can be
-     * retried.
+     * Deletes all of a manifest's chunks. A failure may leave some chunks already deleted; the deletion is safe to
+     * retry.
      *
-     * @param path the nested manifests that lead here, including this one
-     * @throws HttpException 500 if a chunk could not be deleted, or, before any is deleted, if one has an invalid file
-     *     id
+     * @param path the chain of nested manifests, including this one
+     * @throws HttpException 500 if a chunk could not be deleted or, before anything is deleted, if a chunk has an
+     *     invalid file id
      */
     void deleteAll(ChunkManifest manifest, ManifestPath path, LocalDelete here) throws InterruptedException {
         List<FileId> elsewhere = new ArrayList<>();
@@ -115,7 +119,7 @@ final class ChunkedFiles {
         if (failure.isPresent()) throw new HttpException(500, "Delete chunks error: " + failure.get());
     }
 
-    /** Opens the file that a manifest describes. Takes ownership of the manifest, also if this throws. */
+    /** Opens the file that a manifest describes. Takes ownership of the manifest, even if this throws. */
     ManifestFile file(OpenManifest manifest, FileId id, ManifestPath before) {
         boolean kept = false;
         try {
@@ -130,7 +134,7 @@ final class ChunkedFiles {
     /**
      * Opens one chunk.
      *
-     * @throws HttpException 500 if it does not exist, or its length differs from the manifest
+     * @throws HttpException 500 if it does not exist or its length does not match the manifest
      */
     ContentSource open(ChunkManifest.Chunk chunk, ManifestPath path) throws IOException, InterruptedException {
         FileId id = id(chunk);
@@ -142,7 +146,11 @@ final class ChunkedFiles {
         throw new HttpException(500, "Read chunk needle error: " + id + " has " + content.bytes() + " bytes, but the manifest specifies " + chunk.bytes());
     }
 
-    /** @throws HttpException 500 if the manifest has an invalid file id */
+    /**
+     * Returns a chunk's file id.
+     *
+     * @throws HttpException 500 if it is invalid
+     */
     static FileId id(ChunkManifest.Chunk chunk) {
         return chunk.id().orElseThrow(() -> new HttpException(
                 500, "invalid chunk file id in manifest: \"" + chunk.fileId() + "\""));
@@ -151,8 +159,7 @@ final class ChunkedFiles {
     private ContentSource openHere(Volume volume, FileId id, ChunkManifest.Chunk chunk, ManifestPath path)
             throws IOException, InterruptedException {
         if (!(volume.find(id.key()) instanceof FindResult.Hit(var needle))) {
-            // Another replica may have the chunk: a write may have failed on this server only, or happened while it was
-            // down.
+            // Another replica may have the chunk, if a write failed only on this server or happened while it was down.
             if (volume.placement().copies() > 1) return new PeerChunk(peers, id, chunk.bytes(), path);
             throw missing(id);
         }

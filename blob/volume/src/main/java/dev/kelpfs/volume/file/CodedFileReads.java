@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * GET and HEAD of a file in an erasure-coded volume. A small record in one local shard is sent from the event loop if
- * it is in the page cache. All others are handled by a virtual thread, which also reads from other servers. Damaged
- * records are reconstructed from other shards. Safe for all event loops.
+ * Handles GET and HEAD for files in erasure-coded volumes. A small record within one local shard is served from the
+ * event loop if it is in the page cache. Everything else runs on a virtual thread, which can also read from other
+ * servers. Corrupt records are reconstructed from other shards. Safe to share between event loops.
  */
 final class CodedFileReads {
     private static final Logger LOG = LoggerFactory.getLogger(CodedFileReads.class);
@@ -46,7 +46,11 @@ final class CodedFileReads {
         if (limiter.isLimited() || !readNow(exchange, readRequest, volume)) exchange.offload(request -> read(request, readRequest, volume));
     }
 
-    /** @return false if the read would block; no response was sent then */
+    /**
+     * Tries to serve the read without blocking.
+     *
+     * @return false, without sending a response, if it would block
+     */
     private boolean readNow(Exchange exchange, ReadRequest readRequest, CodedVolume volume) {
         ByteBuf record = null;
         try {
@@ -90,7 +94,11 @@ final class CodedFileReads {
         }
     }
 
-    /** @param found closed by this method */
+    /**
+     * Builds the response for a lookup result.
+     *
+     * @param found closed by this method
+     */
     private Response respond(Request request, ReadRequest readRequest, Optional<FoundNeedle> found)
             throws IOException, InterruptedException {
         if (found.isEmpty()) return notFound(readRequest);
@@ -99,14 +107,14 @@ final class CodedFileReads {
         boolean limited = limiter.isLimited();
         long bytes = needle.bodyBytes();
         if (limited) limiter.acquire(bytes, request::isAbandoned);
-        // With a limit the response is streamed, so that its end is known.
+        // When a limit applies, stream the response so that its completion can be observed.
         int wholeBytes = limited ? 0 : NeedleReads.WHOLE_RECORD_BYTES;
         return responses.respond(request, readRequest, RecordReads.open(needle, wholeBytes, HERE, buffers, () -> {
             if (limited) limiter.release(bytes);
         }));
     }
 
-    /** Records the deletion on this server too, and responds with 404. */
+    /** Records the deletion locally too and responds with 404. */
     private Response deleted(ReadRequest readRequest, CodedVolume volume) {
         try {
             volume.local().delete(readRequest.id().key().bits());
@@ -121,7 +129,7 @@ final class CodedFileReads {
         return MissingFile.response(readRequest.id().volume());
     }
 
-    /** While the volume is being decoded, another server may have it as a plain volume already, and its shards are unmounted. */
+    /** Falls back to another server, which may already have the regular volume if a decode has unmounted the shards. */
     private Response afterFailure(Request request, ReadRequest readRequest, IOException failure) throws InterruptedException {
         metrics.readFailed();
         LOG.error("{} {} failed: {}", request.method(), request.rawPath(), failure.getMessage());

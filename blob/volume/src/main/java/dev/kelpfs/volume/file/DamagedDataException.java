@@ -2,7 +2,7 @@ package dev.kelpfs.volume.file;
 
 import java.io.IOException;
 
-/** The checksum of a record is wrong, which was found while it was sent to a client. */
+/** Thrown when a checksum mismatch is detected while a record is being sent to a client. */
 final class DamagedDataException extends IOException {
     private static final long serialVersionUID = 1L;
 

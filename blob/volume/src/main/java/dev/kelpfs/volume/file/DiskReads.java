@@ -15,38 +15,42 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads small records that are not in the page cache, for event loops, which must not wait for a disk.
+ * Reads small records that are not in the page cache on behalf of event loops, which must not wait for a disk.
  *
- * <p>A non-blocking read that fails because it would block still starts a read-ahead in the kernel (Linux 5.10 and
- * newer). At the end of an iteration, the event loop therefore retries the reads that failed in it: under load, the
- * disk has delivered some by then. The others go to the threads of the disk, a few to each thread: while it waits for
- * the first, the kernel reads the rest, and only one thread has to be woken. Each request continues on its event loop
- * as soon as its record is read.
+ * <p>A non-blocking read that would block still triggers read-ahead in the kernel (Linux 5.10 and later). The event
+ * loop therefore retries such reads at the end of its iteration, by which time, under load, the disk has delivered some
+ * of them. The rest are handed to the disk's threads in small batches: while a thread waits for the first read, the
+ * kernel fetches the others, and only one thread has to be woken. Each request resumes on its event loop as soon as its
+ * record has been read.
  */
 final class DiskReads {
-    /** Reads that one thread does one after another; more would delay each other on kernels without that read-ahead. */
+    /** Maximum number of reads per thread; more would delay each other on kernels without that read-ahead. */
     private static final int MAX_BATCH = 4;
 
     /** Reads that would have blocked in the current iteration of this event loop. */
     private final FastThreadLocal<List<PendingRead>> pendingReads = new FastThreadLocal<>();
 
     /**
-     * A read of a record that would have blocked.
+     * A record read that would have blocked.
      *
-     * @param disk the thread pool of the disk
+     * @param disk the disk's thread pool
      * @param record the buffer; {@code then} takes ownership of it and of the needle
-     * @param target the rest of the buffer, as {@link FoundNeedle#readNow} left it
+     * @param target the remainder of the buffer, as left by {@link FoundNeedle#readNow}
      * @param then called on the event loop when the record is complete or the read has failed
      */
     record PendingRead(
             Exchange exchange, Executor disk, FoundNeedle needle, ByteBuf record, ByteBuffer target,
             Consumer<@Nullable IOException> then) {
-        /** Retries without blocking, on the event loop. @return whether the read has ended */
+        /**
+         * Retries on the event loop without blocking.
+         *
+         * @return whether the read has finished
+         */
         private boolean retryNow() {
             return finishAfter(() -> needle.readNow(target));
         }
 
-        /** Reads the rest, on a thread of the disk. */
+        /** Reads the remainder on a disk thread. */
         private void await() {
             finishAfter(() -> {
                 needle.read(target);
@@ -54,7 +58,11 @@ final class DiskReads {
             });
         }
 
-        /** @param reading returns whether the record is complete */
+        /**
+         * Runs a read attempt and schedules the callback if it finished.
+         *
+         * @param attempt returns whether the record is complete
+         */
         private boolean finishAfter(Reading reading) {
             IOException failure = null;
             try {
@@ -82,7 +90,10 @@ final class DiskReads {
         boolean isComplete() throws IOException;
     }
 
-    /** Reads the rest of a record; called on its event loop. Responds with 503 if the queue of the disk is full. */
+    /**
+     * Reads the remainder of a record. Must be called on the request's event loop. Responds with 503 if the disk's
+     * queue is full.
+     */
     void fetch(PendingRead read) {
         List<PendingRead> reads = pendingReads.get();
         if (reads == null) {
@@ -98,7 +109,7 @@ final class DiskReads {
     }
 
     private static void endOfTurn(List<PendingRead> reads) {
-        // A single read was tried just now, so a retry would fail again.
+        // A lone read was tried only just now, so a retry would fail again.
         if (reads.size() > 1) reads.removeIf(PendingRead::retryNow);
         int from = 0;
         for (int to = 1; to <= reads.size(); to++) {

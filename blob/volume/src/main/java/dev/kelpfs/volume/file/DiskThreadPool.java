@@ -9,13 +9,13 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Runs blocking disk operations of virtual threads on the platform threads of one disk, because a virtual thread that
- * reads a file blocks its carrier thread.
+ * Runs blocking disk operations for virtual threads on one disk's platform threads, because a virtual thread that reads
+ * a file blocks its carrier thread.
  */
 record DiskThreadPool(Executor threads) {
     /**
-     * Runs the work on a thread of the disk and waits for it. Continues to wait when interrupted, because the work uses
-     * buffers that the caller frees.
+     * Runs the work on a disk thread and waits for it uninterruptibly, because the work uses buffers that the caller
+     * frees.
      *
      * @throws HttpException 503 if the queue is full
      */
@@ -42,7 +42,7 @@ record DiskThreadPool(Executor threads) {
         }
     }
 
-    /** The error for a full queue. */
+    /** Returns the error for a full queue. */
     static HttpException busy() {
         return new HttpException(503, "disk queue is full; retry shortly");
     }

@@ -6,8 +6,8 @@ import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 
 /**
- * Error responses of a volume server: {@code {"error":"..."}}, indented if the query asks for it, with
- * {@code Retry-After} for an overload. Unexpected errors of reads are sent as plain text.
+ * Renders a volume server's error responses as {@code {"error":"..."}}, indented if the query requests it and with
+ * {@code Retry-After} on overload. Unexpected read errors are sent as plain text.
  */
 public final class FileErrors implements ErrorResponses {
     private static final int SERVER_FAULT = 500;

@@ -13,13 +13,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The headers that describe a stored file, set in the order of the specification: a later step may replace what an earlier one
- * set, and the user's metadata may replace tag and date. Knows nothing about bodies and ranges.
+ * Sets the headers that describe a stored file, in the order given by the specification: a later step may override an
+ * earlier one, and user metadata may override the ETag and date. Does not deal with bodies or ranges.
  *
  * <p>Source: docs/protocol/volume-server.md, Reading a file.
  */
 final class FileResponseHeaders {
-    /** Entity tag of every file without data. */
+    /** The ETag of every empty file. */
     static final String EMPTY_TAG = "\"00000000\"";
 
     private static final AsciiString ETAG = AsciiString.cached("ETag");
@@ -28,7 +28,7 @@ final class FileResponseHeaders {
     private static final AsciiString FILE_STORE = AsciiString.cached("X-File-Store");
     private static final AsciiString CHUNKED = AsciiString.cached("chunked");
 
-    /** Headers that the server writes itself; metadata with these names is kept with the file but not sent. */
+    /** Headers that the server sets itself. Metadata with these names is stored with the file but not sent. */
     private static final Set<String> RESERVED = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
     static {
@@ -37,12 +37,12 @@ final class FileResponseHeaders {
 
     private FileResponseHeaders() {}
 
-    /** 304 for a file without data. */
+    /** Returns a 304 response for an empty file. */
     static Response emptyNotModified() {
         return Response.of(304).header(ETAG, EMPTY_TAG);
     }
 
-    /** 304, with date and tag. */
+    /** Returns a 304 response with the date and ETag. */
     static Response notModified(NeedleMetadata record, String tag) {
         Response response = Response.of(304);
         ContentHeaders.lastModified(response, record.lastModifiedEpochSeconds());
@@ -50,17 +50,17 @@ final class FileResponseHeaders {
         return response.header(ETAG, tag);
     }
 
-    /** Tells caches that clients which accept gzip get another form of the file. */
+    /** Tells caches that clients that accept gzip get a different representation. */
     private static void addForms(Response response, NeedleMetadata record) {
         if (record.isCompressed()) response.header(VARY, ACCEPT_ENCODING);
     }
 
-    /** Describes a file with data. */
+    /** Sets the headers for a non-empty file. */
     static void describe(Response response, FileUrl url, ReadQuery query, NeedleMetadata record, String tag) {
         describe(response, url, query, record, tag, record.name(), record.mime());
     }
 
-    /** Describes a file that consists of chunks: its manifest has name and type. */
+    /** Sets the headers for a chunked file, whose name and type come from its manifest. */
     static void describe(Response response, FileUrl url, ReadQuery query, NeedleMetadata record, String tag, ChunkManifest manifest) {
         describe(response, url, query, record, tag, manifest.name(), manifest.mime());
         response.header(FILE_STORE, CHUNKED);
@@ -75,7 +75,7 @@ final class FileResponseHeaders {
         ContentHeaders.typeAndName(response, url.name().isEmpty() ? storedName : url.name(), mime, query.response());
     }
 
-    /** Describes a file without data, of which nothing is stored but that it exists. */
+    /** Sets the headers for an empty file, which has no stored metadata. */
     static void describeEmpty(Response response, FileUrl url, ReadQuery query) {
         response.header(ETAG, EMPTY_TAG);
         ContentHeaders.typeAndName(response, url.name(), "", query.response());

@@ -29,8 +29,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Makes the response from a record that was read: checks cookie and expiry, answers 304 to a client that has this version, and
- * chooses the form of the data. Safe for all threads.
+ * Builds the response for a record that has been read: checks the cookie and expiry, returns 304 if the client has this
+ * version, and chooses the representation. Thread-safe.
  *
  * <p>Source: docs/protocol/volume-server.md, Reading a file, Ranges, Compressed files, Images, Chunk manifests.
  */
@@ -38,7 +38,7 @@ final class FileResponses {
     private static final AsciiString CONTENT_ENCODING = AsciiString.cached("Content-Encoding");
     private static final AsciiString GZIP = AsciiString.cached("gzip");
 
-    /** Data up to this size is verified before the first byte is sent; larger data while it is sent. */
+    /** Data up to this size is verified before the first byte is sent; larger data is verified while streaming. */
     private static final int VERIFIED_FIRST_BYTES = 1 << 20;
 
     private static final long INFLATE_MEMORY_BYTES = 192L << 20;
@@ -58,7 +58,7 @@ final class FileResponses {
         this.ranges = ranges;
     }
 
-    /** A file without data: it has no record, so there is no cookie to compare. */
+    /** Responds for an empty file. Its record is not read, so there is no cookie to check. */
     Response empty(Request request, ReadRequest readRequest) {
         if (Preconditions.isRefused(request, FileResponseHeaders.EMPTY_TAG, 0)) return Response.of(412);
         if (Preconditions.isNotModified(request, FileResponseHeaders.EMPTY_TAG, 0)) return FileResponseHeaders.emptyNotModified();
@@ -67,16 +67,16 @@ final class FileResponses {
     }
 
     /**
-     * Responds with data in memory, sent as it is stored or inflated here; for any thread.
+     * Responds with in-memory data, either as stored or inflated inline. May be called on any thread.
      *
-     * @param data owned by this method, unless the result is empty
-     * @return empty if {@link #respond} has to do it
+     * @param data owned by this method unless the result is empty
+     * @return empty if the caller must use {@link #respond} instead
      */
     Optional<Response> now(Exchange exchange, ReadRequest readRequest, NeedleMetadata record, ByteBuf data) {
         if ((record.isManifest() && !readRequest.query().manifestItself()) || picture(readRequest, record.name()).isPresent()) {
             return Optional.empty();
         }
-        // The buffer also has the names in the record, so it is kept until the headers are set.
+        // The buffer also holds the record's name fields, so keep it until the headers are set.
         boolean isKept = false;
         try {
             Request request = exchange.request();
@@ -95,9 +95,9 @@ final class FileResponses {
     }
 
     /**
-     * Data that is inflated, assembled from chunks, transformed, or read while it is sent; for threads that may block.
+     * Responds with data that must be inflated, assembled from chunks, transformed or streamed. May block.
      *
-     * @param file owned by this method from now on
+     * @param file ownership passes to this method
      */
     Response respond(Request request, ReadRequest readRequest, NeedleContent file) throws IOException, InterruptedException {
         boolean transferred = false;
@@ -127,7 +127,11 @@ final class FileResponses {
         }
     }
 
-    /** @param share image memory that was reserved; freed when the content is closed, or if this fails */
+    /**
+     * Returns the inflated content.
+     *
+     * @param share the reserved inflate memory, released when the content is closed or if this fails
+     */
     private ContentSource inflated(NeedleContent file, long share) throws IOException {
         return InflatedContent.measure(() -> file.open(0), () -> {
             file.close();
@@ -151,7 +155,7 @@ final class FileResponses {
         FileResponseHeaders.describe(response, readRequest.url(), readRequest.query(), record, tag(record, compressed));
     }
 
-    /** 404, 412 or 304, if the data does not matter; else empty. */
+    /** Returns a 404, 412 or 304 response if the data is not needed, otherwise empty. */
     private Optional<Response> withoutData(Request request, ReadRequest readRequest, NeedleMetadata record) {
         if (!record.hasCookie(readRequest.id().cookie()) || isExpired(readRequest, record)) {
             metrics.fileNotFound();
@@ -163,7 +167,7 @@ final class FileResponses {
         }
         boolean packed = record.isCompressed() && Gzip.isAcceptedBy(request);
         Optional<Response> unchanged = notModified(request, record, packed);
-        // A client that has the other form of this version needs no data either.
+        // A client that has the other representation of this version needs no data either.
         return unchanged.isPresent() || !record.isCompressed() ? unchanged : notModified(request, record, !packed);
     }
 
@@ -178,14 +182,20 @@ final class FileResponses {
         return record.isExpired(EpochNanos.now(clock));
     }
 
-    /** The format of an image that has to be transformed; empty if it is sent unchanged, or is no image. */
+    /**
+     * Returns the format of an image that must be transformed, or empty if the file is not an image or is sent
+     * unchanged.
+     */
     private static Optional<ImageFormat> picture(ReadRequest readRequest, String storedName) {
         ResizeRequest request = readRequest.query().resize();
         if (request == ResizeRequest.NONE) return Optional.empty();
         return ImageFormat.ofExtension(readRequest.url().extensionOr(storedName)).filter(request::changes);
     }
 
-    /** The plain form has the tag that the upload was answered with; the compressed one is other bytes, so it has another. */
+    /**
+     * Returns the ETag. The uncompressed representation uses the ETag returned for the upload; the gzip representation
+     * has different bytes and therefore its own.
+     */
     private static String tag(NeedleMetadata record, boolean packed) {
         return "\"" + record.etag() + (packed ? "-gzip\"" : "\"");
     }

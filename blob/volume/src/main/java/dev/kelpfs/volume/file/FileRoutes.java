@@ -20,7 +20,7 @@ import java.net.InetAddress;
 import java.util.function.Supplier;
 
 /**
- * The routes of files: all paths that no other route matches.
+ * The file routes, which handle every path that no other route matches.
  *
  * <p>Source: docs/protocol/volume-server.md, HTTP routes.
  */
@@ -33,8 +33,10 @@ public final class FileRoutes {
     private final WhiteList whiteList;
 
     /**
-     * @param self {@code host:port} under which masters list this server; empty before it is registered
-     * @param readMode how reads of volumes on other servers are answered
+     * Creates the routes.
+     *
+     * @param self supplies the {@code host:port} under which the masters list this server; empty before registration
+     * @param readMode how to handle reads of volumes on other servers
      */
     public FileRoutes(FileServices services, Supplier<String> self, ReadMode readMode) {
         RangeResponses ranges = new RangeResponses(RangeRules.STANDARD, services.environment().random());
@@ -61,7 +63,7 @@ public final class FileRoutes {
         return new InFlightLimiter(transfers.limitBytes(), transfers.maxWait(), onWait);
     }
 
-    /** Reads, writes and deletes. */
+    /** Adds the read, write and delete routes. */
     public void addToAdminPort(Routes.Builder routes) {
         routes.fallback(HttpMethod.GET, reads)
                 .fallback(HttpMethod.HEAD, reads)
@@ -74,7 +76,7 @@ public final class FileRoutes {
                 });
     }
 
-    /** Reads only. */
+    /** Adds only the read routes. */
     public void addToPublicPort(Routes.Builder routes) {
         routes.fallback(HttpMethod.GET, reads)
                 .fallback(HttpMethod.HEAD, reads)
@@ -84,7 +86,7 @@ public final class FileRoutes {
                 });
     }
 
-    /** Answers OPTIONS: other servers of Kelp ask whether they may replicate small files as messages. */
+    /** Handles OPTIONS, which other Kelp servers use to negotiate replicating small files as messages. */
     private void adminOptions(Exchange exchange) {
         Request request = exchange.request();
         boolean asksForMessages = ReplicaWriteMessage.PROTOCOL.equals(request.headers().get(HttpHeaderNames.UPGRADE))
@@ -101,12 +103,12 @@ public final class FileRoutes {
         };
     }
 
-    /** The same files for others in this process. */
+    /** Returns in-process access to the same files. */
     public InProcessFiles inProcess() {
         return inProcess;
     }
 
-    /** The handler for reads of files, for routes that hide their own path. */
+    /** Returns the file read handler, for use by routes that hide their own path. */
     public EventLoopHandler reads() {
         return reads;
     }

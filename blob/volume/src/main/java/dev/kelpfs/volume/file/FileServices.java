@@ -22,63 +22,67 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** The services that handlers for reads, writes and deletes share. */
+/** The services shared by the read, write and delete handlers. */
 public record FileServices(
         Volumes volumes, Access access, Limits limits, Cluster cluster, Content content, Environment environment, VolumeMetrics metrics) {
 
     /**
-     * The volumes of this server.
+     * This server's volumes.
      *
-     * @param coded erasure-coded volumes of which this server has a shard
-     * @param healing restores damaged records from other copies
-     * @param directories data directories; removed from error messages to clients
+     * @param ecVolumes the erasure-coded volumes with a shard on this server
+     * @param healing restores corrupt records from other replicas
+     * @param directories the data directories, which are redacted from error messages sent to clients
      */
     public record Volumes(Store store, CodedVolumes coded, RecordHealing healing, List<Path> directories) {}
 
-    /** Who may read and write. */
+    /** Access control for reads and writes. */
     public record Access(WhiteList whiteList, TokenKey writeKey, TokenKey readKey) {}
 
     /**
-     * Limits.
+     * Size and concurrency limits.
      *
-     * @param fileBytes largest upload
+     * @param fileBytes maximum upload size
      * @param bodyMemoryBytes memory for the bodies of all large uploads
-     * @param uploads limit on concurrent uploads
-     * @param downloads limit on concurrent reads
+     * @param uploads the limit on concurrent uploads
+     * @param downloads the limit on concurrent reads
      */
     public record Limits(long fileBytes, long bodyMemoryBytes, Transfers uploads, Transfers downloads) {}
 
     /**
-     * A limit on the bytes of requests in flight.
+     * A limit on in-flight request bytes.
      *
-     * @param limitBytes above this, further requests wait; 0 for no limit
-     * @param maxWait how long a request waits before it is refused
+     * @param limitBytes the threshold above which further requests wait; 0 for no limit
+     * @param maxWait how long a request waits before it is rejected
      */
     public record Transfers(long limitBytes, Duration maxWait) {}
 
     /**
-     * The other volume servers.
+     * Access to the other volume servers.
      *
-     * @param locations finds their volumes
-     * @param replicas passes changes to the other replicas of this server's volumes
-     * @param peers HTTP client
-     * @param chunkHolders reads and deletes chunks there
+     * @param locations locates their volumes
+     * @param replicas propagates changes to the other replicas of this server's volumes
+     * @param peers the HTTP client
+     * @param chunkHolders reads and deletes remote chunks
      */
     public record Cluster(ReplicaLocator locations, Replicator replicas, PeerClient peers, PeerChunks chunkHolders) {}
 
     /**
-     * What changes the data between client and disk.
+     * Content processing between client and disk.
      *
-     * @param manifests memory of chunk manifests
-     * @param images transforms pictures
-     * @param rotateUploads whether JPEG uploads are turned upright
+     * @param manifests the memory budget for chunk manifests
+     * @param images transforms images
+     * @param rotateUploads whether JPEG uploads are rotated upright
      */
     public record Content(ManifestMemory manifests, ImageProcessor images, boolean rotateUploads) {}
 
-    /** Memory, time and chance. @param random safe for all threads */
+    /**
+     * Buffers, clocks and randomness.
+     *
+     * @param random must be thread-safe
+     */
     public record Environment(ByteBufAllocator buffers, InstantSource clock, Ticker ticker, RandomGenerator random) {}
 
-    /** The same for another store, with metrics of its own, for everybody without a token. */
+    /** Returns a copy for another store, with separate metrics and no authentication. */
     public FileServices of(Store other, VolumeMetrics unseen) {
         TokenKey none = new TokenKey("", 0, environment.clock);
         return new FileServices(

@@ -5,20 +5,20 @@ import dev.kelpfs.core.VolumeId;
 import java.util.Locale;
 
 /**
- * The parsed path of a file. The number of slashes decides the form: {@code /vid,key.ext}, {@code /vid/key.ext},
- * {@code /vid/key/name.ext}. Parsing the path never fails; invalid ids are reported by {@link #volume()} and
- * {@link #id()}, because reads, writes and deletes respond to them differently.
+ * A parsed file path. The number of slashes determines the form: {@code /vid,key.ext}, {@code /vid/key.ext} or
+ * {@code /vid/key/name.ext}. Parsing never fails; invalid ids are reported by {@link #volume()} and {@link #id()},
+ * because reads, writes and deletes respond to them differently.
  *
- * <p>Source: docs/protocol/volume-server.md, File URLs; paths for which SeaweedFS closes the connection are
- * ordinary invalid ids here.
+ * <p>Source: docs/protocol/volume-server.md, File URLs; paths on which SeaweedFS closes the connection are treated as
+ * ordinary invalid ids.
  *
- * @param volumeText the part that should be a volume id
- * @param keyText the part that should be key and cookie, a {@code _delta} included
- * @param extension with its dot; empty for none
- * @param name file name given in the URL; empty for none
+ * @param volumeText the unvalidated volume id
+ * @param keyText the unvalidated key and cookie, including any {@code _delta}
+ * @param extension the extension with its dot; empty if none
+ * @param name the file name in the URL; empty if none
  */
 record FileUrl(String volumeText, String keyText, String extension, String name) {
-    /** Parses a decoded path of a read or delete. */
+    /** Parses the decoded path of a read or delete. */
     static FileUrl of(String path) {
         int second = path.indexOf('/', 1);
         if (second < 0) return commaForm(path);
@@ -37,8 +37,9 @@ record FileUrl(String volumeText, String keyText, String extension, String name)
     }
 
     /**
-     * Parses a decoded path of an upload: the volume as above, but key and cookie are between the last comma of the
-     * path and the last dot after it. Without a comma, the key text is empty, which is invalid.
+     * Parses the decoded path of an upload. The volume is parsed as in {@link #of}, but the key and cookie are taken
+     * from between the last comma and the last dot after it. Without a comma, the key text is empty and therefore
+     * invalid.
      */
     static FileUrl ofUpload(String path) {
         FileUrl read = of(path);
@@ -58,19 +59,27 @@ record FileUrl(String volumeText, String keyText, String extension, String name)
         return new FileUrl(path.substring(1, comma), path.substring(comma + 1, dot), path.substring(dot), "");
     }
 
-    /** @throws IllegalArgumentException if the volume part is not a volume id */
+    /**
+     * Parses the volume id.
+     *
+     * @throws IllegalArgumentException if it is invalid
+     */
     VolumeId volume() {
         return VolumeId.parse(volumeText);
     }
 
-    /** @throws IllegalArgumentException if either part is invalid */
+    /**
+     * Parses the file id.
+     *
+     * @throws IllegalArgumentException if either part is invalid
+     */
     FileId id() {
         return FileId.of(volume(), keyText);
     }
 
     /**
-     * Extension of the file, with its dot and in lower case: from the URL, or from the stored name if the URL has
-     * neither a name nor an extension. Empty for none.
+     * Returns the file's lower-case extension with its dot, or an empty string if there is none. It comes from the URL,
+     * or from the stored name if the URL has neither a name nor an extension.
      */
     String extensionOr(String storedName) {
         if (!extension.isEmpty()) return extension.toLowerCase(Locale.ROOT);
@@ -78,13 +87,13 @@ record FileUrl(String volumeText, String keyText, String extension, String name)
         return dot < 0 || !name.isEmpty() ? "" : storedName.substring(dot).toLowerCase(Locale.ROOT);
     }
 
-    /** The file id that a token must contain: both parts as in the URL, without the delta. */
+    /** Returns the file id that a token must contain: both parts as they appear in the URL, without the delta. */
     String tokenSubject() {
         int underscore = keyText.lastIndexOf('_');
         return volumeText + "," + (underscore > 0 ? keyText.substring(0, underscore) : keyText);
     }
 
-    /** What stands after the underscore of the key; 0 for nothing, and for what {@link #id()} refuses. */
+    /** Returns the delta after the key's underscore, or 0 if there is none or {@link #id()} would reject it. */
     long delta() {
         int underscore = keyText.lastIndexOf('_');
         try {
@@ -94,7 +103,7 @@ record FileUrl(String volumeText, String keyText, String extension, String name)
         }
     }
 
-    /** Last component of a path, which names a raw upload that brings no name. */
+    /** Returns the last component of a path, which is used as the name of an unnamed raw upload. */
     static String lastComponent(String path) {
         return path.substring(path.lastIndexOf('/') + 1);
     }

@@ -33,10 +33,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * The files of this server by id, for others in the same process, such as a filer: as over HTTP, but without requests that would have to be
- * written and parsed. What holds there holds here: read-only and full volumes, cookies, other copies, limits, counters. Tokens are not
- * asked for, because who is in this process has the keys that sign them. What this server does not have, or cannot serve, is left to the
- * caller, who asks the cluster. Safe for all threads.
+ * Direct access to this server's files by id for components in the same process, such as a filer, avoiding the cost of
+ * encoding and parsing HTTP requests. The HTTP semantics still apply: read-only and full volumes, cookies, replication,
+ * limits and metrics. No tokens are required, because code in this process already has the signing keys. For files that
+ * this server does not have or cannot serve, the caller falls back to the cluster. Thread-safe.
  */
 public final class InProcessFiles {
     private static final int OK = 200;
@@ -75,17 +75,17 @@ public final class InProcessFiles {
     /**
      * A file to store.
      *
-     * @param data must not change until it is stored
-     * @param gzipped whether readers get it inflated
-     * @param synced whether all copies are on their disks before it is acknowledged
-     * @param token for the servers with the other copies; empty for none
+     * @param data must not be modified until it has been stored
+     * @param gzipped whether the data is gzip-compressed and is inflated for readers
+     * @param synced whether all replicas must be synced to disk before the write is acknowledged
+     * @param token the token for the other replicas' servers; empty for none
      */
     public record NewFile(FileId id, byte[] data, boolean gzipped, boolean synced, String token) {}
 
     /**
-     * Stores a file here and in the other copies of its volume; for virtual threads.
+     * Stores a file locally and on its volume's other replicas. Intended for virtual threads.
      *
-     * @throws IOException if one of them refused it or failed. Some may have it nevertheless
+     * @throws IOException if any replica rejected it or failed; some may still have stored it
      */
     public void store(NewFile file) throws IOException, InterruptedException {
         long startNanos = ticker.nanos();
@@ -120,7 +120,7 @@ public final class InProcessFiles {
             return;
         }
         List<String> peers = replicas.peers(volume);
-        // With replicas, all servers sync at the same time, after the write was sent.
+        // With replication, all servers sync concurrently after the write has been sent.
         AppendResult stored = appender.appendSoon(volume, id, record, Durability.PROCESS_DEATH);
         replicas.sendAndWait(volume, id, copy(file, record), stored, peers);
     }
@@ -132,10 +132,10 @@ public final class InProcessFiles {
     }
 
     /**
-     * Reads a small file on the event loop of a request.
+     * Reads a small file on a request's event loop.
      *
-     * @param then makes the response from the data, which it owns; empty leaves the response to {@code otherwise}
-     * @param otherwise answers the request if the data cannot be had here soon
+     * @param then takes ownership of the data and builds the response, or returns empty to defer to {@code otherwise}
+     * @param otherwise handles the request if the data is not readily available locally
      */
     public void read(Exchange exchange, FileId id, Function<ByteBuf, Optional<Response>> then, BlockingHandler otherwise) {
         Optional<Volume> volume = downloads.isLimited() ? Optional.empty() : store.volume(id.volume());
@@ -167,7 +167,7 @@ public final class InProcessFiles {
         });
     }
 
-    /** The data as it was before it was compressed; empty if that takes longer. */
+    /** Returns the decompressed data, or empty if decompressing it would take too long. */
     private static Optional<ByteBuf> plain(Exchange exchange, NeedleMetadata record, ByteBuf data) {
         if (!record.isCompressed() || !Gzip.hasMagic(data.nioBuffer())) return Optional.of(data);
         Optional<ByteBuf> plain = SmallGzip.inflate(data, exchange.allocator());
@@ -176,9 +176,10 @@ public final class InProcessFiles {
     }
 
     /**
-     * Opens a file for a thread that may wait. Empty if this server cannot serve it, also because it has too many downloads.
+     * Opens a file; may block. Returns empty if this server cannot serve it, including when it has too many downloads
+     * in flight.
      *
-     * @param bytes how much of it will be read; for the limit on concurrent downloads
+     * @param bytes how many bytes will be read, counted against the concurrent download limit
      */
     public Optional<UncompressedContent> open(FileId id, long bytes) throws InterruptedException {
         long startNanos = ticker.nanos();
@@ -199,9 +200,10 @@ public final class InProcessFiles {
     }
 
     /**
-     * Deletes a file; for virtual threads.
+     * Deletes a file. Intended for virtual threads.
      *
-     * @return false if nothing was deleted and the caller has to ask the cluster: this server has no such file, or others have copies of it
+     * @return false if nothing was deleted and the caller must go through the cluster, because this server does not
+     *     have the file or it is replicated
      */
     public boolean delete(FileId id) throws IOException {
         Optional<Volume> volume = store.volume(id.volume());

@@ -8,11 +8,11 @@ import dev.kelpfs.volume.manifest.ManifestPath;
 import java.io.IOException;
 
 /**
- * A file that consists of chunks, which are opened one after another. The chunks are concatenated in the order of the
- * manifest; their offsets are ignored.
+ * A file made up of chunks, which are opened one at a time and concatenated in manifest order; their offsets are
+ * ignored.
  *
- * @param open closed with this
- * @param path the nested manifests that lead here, including this one
+ * @param open closed together with this file
+ * @param path the chain of nested manifests, including this one
  */
 record ManifestFile(OpenManifest open, ManifestPath path, ChunkedFiles chunks) implements ContentSource {
     private ChunkManifest manifest() {
@@ -44,7 +44,7 @@ record ManifestFile(OpenManifest open, ManifestPath path, ChunkedFiles chunks) i
 
     @Override
     public void close() {
-        // Chunks are closed after each was sent.
+        // Each chunk is closed after it has been sent.
         open.close();
     }
 }

@@ -8,17 +8,17 @@ import dev.kelpfs.volume.manifest.ManifestMemory;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Refuses what is said to be a chunk manifest, and could never be read or deleted as one. */
+/** Rejects uploads that are declared as chunk manifests but could never be read or deleted as such. */
 final class ManifestUpload {
     private static final int BUSY = 503;
 
     private ManifestUpload() {}
 
     /**
-     * Checks an upload that is said to be a manifest. (SeaweedFS stores whatever comes, and cannot delete it any more.)
+     * Validates an upload declared as a manifest. (SeaweedFS stores it unchecked and is then unable to delete it.)
      *
-     * @throws HttpException 400 if it is no manifest, lists itself, does not list the file from its first byte on without a gap, or is too
-     *     large to be read; 503 if there is no memory to check it now
+     * @throws HttpException 400 if it is not a manifest, lists itself, does not cover the file contiguously from byte
+     *     0, or is too large to read; 503 if there is currently no memory to validate it
      */
     static void check(NeedleUpload upload, ManifestMemory memory) {
         InputStream data = upload.file().stream();

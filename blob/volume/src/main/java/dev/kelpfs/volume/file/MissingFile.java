@@ -4,8 +4,8 @@ import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.http.Response;
 
 /**
- * The answer to a read of a file that its volume does not have. It is the same for a wrong cookie, so that keys cannot
- * be found by trying, and differs from that for a volume which is elsewhere (see {@link RemoteReads}).
+ * The response to a read of a file that is not in its volume. A wrong cookie gets the same response, so that keys
+ * cannot be discovered by probing. A volume on another server gets a different one (see {@link RemoteReads}).
  */
 final class MissingFile {
     private MissingFile() {}

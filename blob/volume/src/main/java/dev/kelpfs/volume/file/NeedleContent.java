@@ -8,31 +8,37 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
-/** The data of one record as it is stored. */
+/** The data of one record, as stored. */
 interface NeedleContent extends ContentSource {
     @Override
     byte[] peek(long from, int count) throws IOException;
 
-    /** The metadata in the record. */
+    /** Returns the record's metadata. */
     NeedleMetadata metadata();
 
-    /** Opens a stream of the data from an offset. Can be called several times; the streams are valid until this is closed. */
+    /**
+     * Opens a stream over the data, starting at an offset. May be called repeatedly; the streams are valid until this
+     * is closed.
+     */
     InputStream open(long from);
 
-    /** Whether the record is marked as gzip and the data really is. */
+    /** Returns whether the record is flagged as gzip and the data actually is gzip. */
     default boolean isGzip() throws IOException {
         return metadata().isCompressed() && Gzip.hasMagic(ByteBuffer.wrap(peek(0, Gzip.MAGIC_BYTES)));
     }
 
-    /** Decompresses data that {@link #isGzip}. The result takes ownership of this object, which is also closed if this throws. */
+    /**
+     * Decompresses data for which {@link #isGzip} is true. The result takes ownership of this object, which is also
+     * closed if this throws.
+     */
     default ContentSource inflated() throws IOException {
         return InflatedContent.measure(() -> open(0), this::close);
     }
 
     /**
-     * Verifies the checksum of the data, unless that was done when it was read.
+     * Verifies the data's checksum, unless that was done when it was read.
      *
-     * @throws DamagedDataException if the checksum is wrong
+     * @throws CorruptDataException on a checksum mismatch
      */
     void verify() throws IOException;
 }

@@ -39,8 +39,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * DELETE of a file. Reads the metadata of the record first. Expired and missing files get 404. Damaged files can be
- * deleted too. For virtual threads.
+ * Handles DELETE for a file, reading the record's metadata first. Expired and missing files get 404. Corrupt files can
+ * also be deleted. Runs on virtual threads.
  *
  * <p>Source: docs/protocol/volume-server.md, Deleting a file.
  */
@@ -56,7 +56,7 @@ final class NeedleDeletes implements BlockingHandler {
     private final Replicator replicas;
     private final InstantSource clock;
     private final RedactedErrors reasons;
-    /** There is no master to ask for other servers. */
+    /** True if there is no master to locate other servers. */
     private final boolean standsAlone;
 
     NeedleDeletes(FileServices services) {
@@ -84,7 +84,7 @@ final class NeedleDeletes implements BlockingHandler {
         return JsonResponses.of(request, deletion.status, new JsonObject().put("size", deletion.bytes));
     }
 
-    /** The volume is not on this server. */
+    /** Handles a delete for a volume that is not on this server. */
     private Response deleteElsewhere(Request request, FileId id) {
         if (ForwardedRequest.is(request)) return ForwardedRequest.volumeIsAbsent();
         if (isReplicate(request) || id.volume().equals(NO_VOLUME)) return notFound(request);
@@ -94,7 +94,7 @@ final class NeedleDeletes implements BlockingHandler {
         return switch (result) {
             case ForwardedChanges.Result.Responded(var response) -> ProxiedRead.passedOn(response);
             case ForwardedChanges.Result.Nowhere _ -> notFound(request);
-            // Not 404: a client would take the file for deleted.
+            // Not 404, which a client would interpret as the file being deleted.
             case ForwardedChanges.Result.Unreachable(var reason) -> {
                 if (standsAlone) yield notFound(request);
                 throw new HttpException(503, reason + "; nothing was deleted");
@@ -109,8 +109,8 @@ final class NeedleDeletes implements BlockingHandler {
     /**
      * The result of a successful deletion.
      *
-     * @param status 202, or 404 if it did not exist
-     * @param bytes the size in the response
+     * @param status 202, or 404 if the file did not exist
+     * @param bytes the size to report in the response
      */
     private record Deletion(int status, long bytes) {
         static final Deletion NOT_FOUND = new Deletion(404, 0);
@@ -124,7 +124,7 @@ final class NeedleDeletes implements BlockingHandler {
         }
         Volume volume = mounted.get();
         if (!(volume.find(id.key()) instanceof FindResult.Hit(var needle))) {
-            // Replicas may still have the file: an earlier delete or write may have succeeded on some servers only.
+            // Other replicas may still have the file, if an earlier delete or write succeeded on only some servers.
             long elsewhere = deleteOnPeers(volume, peerDelete, peers(request, volume));
             return elsewhere > 0 ? new Deletion(202, elsewhere) : Deletion.NOT_FOUND;
         }
@@ -140,7 +140,7 @@ final class NeedleDeletes implements BlockingHandler {
         return wholeBytes.isPresent() ? new Deletion(deletion.status, wholeBytes.getAsLong()) : deletion;
     }
 
-    /** Deletes a file of an erasure-coded volume, which informs the other servers itself. */
+    /** Deletes a file from an erasure-coded volume, which propagates the deletion to the other servers itself. */
     private Deletion deleteCoded(Request request, CodedVolume volume, FileId id, ManifestPath path) throws InterruptedException {
         try {
             Optional<FoundNeedle> needle = volume.find(id.key());
@@ -165,10 +165,10 @@ final class NeedleDeletes implements BlockingHandler {
     }
 
     /**
-     * Deletes what a manifest lists, before the manifest itself is deleted.
+     * Deletes a manifest's chunks before the manifest itself is deleted.
      *
-     * @return the size that the manifest tells; empty if the file is marked as a manifest but is none, so that it has no chunks. Servers
-     *     of SeaweedFS store such files
+     * @return the size given in the manifest, or empty if the file is flagged as a manifest but is not one and so has
+     *     no chunks; SeaweedFS servers store such files
      */
     private OptionalLong deleteChunks(Request request, FileId id, ManifestPath path, ManifestRead read) throws InterruptedException {
         try {
@@ -185,7 +185,7 @@ final class NeedleDeletes implements BlockingHandler {
         }
     }
 
-    /** Reads the chunk list of a file that is marked as a manifest; empty if it is not a valid one. */
+    /** Reads the chunk list of a file flagged as a manifest, returning empty if it is not valid. */
     private interface ManifestRead {
         Optional<OpenManifest> read() throws IOException;
     }
@@ -208,7 +208,7 @@ final class NeedleDeletes implements BlockingHandler {
         }
     }
 
-    /** Reads the metadata of the record on a thread of its disk; empty if it has expired. */
+    /** Reads the record's metadata on a disk thread, or returns empty if it has expired. */
     private Optional<NeedleMetadata> read(Volume volume, FoundNeedle needle, Request request) {
         try (needle) {
             NeedleMetadata record = new DiskThreadPool(store.diskExecutor(volume)).call(needle::readMetadata);
@@ -218,7 +218,7 @@ final class NeedleDeletes implements BlockingHandler {
             LOG.error("DELETE {}: corrupt record: {}", request.rawPath(), damaged.getMessage());
             throw new HttpException(500, "Deletion Failed: the record is corrupt on this server, so its cookie cannot be verified;" + " nothing was deleted. Run weed compact -dropUnreadable to drop a volume's corrupt records");
         } catch (IOException failed) {
-            // A read error may be temporary, so the file must not be reported as deleted.
+            // A read error may be transient, so the file must not be reported as deleted.
             LOG.error("DELETE {}: failed to read the record: {}", request.rawPath(), failed.getMessage());
             throw new HttpException(500, "Deletion Failed: could not read the file; see the server log");
         }
@@ -234,8 +234,8 @@ final class NeedleDeletes implements BlockingHandler {
                     yield new Deletion(202, bodyBytes);
                 }
                 case DeleteResult.NotFound _ -> {
-                    // Another request deletes the file at the same time; the replicas must be done before this response
-                    // too.
+                    // A concurrent request deleted the file. The replicas must still be updated before this request
+                    // responds.
                     deleteOnPeers(volume, peerDelete, peers);
                     yield Deletion.NOT_FOUND;
                 }
@@ -254,16 +254,16 @@ final class NeedleDeletes implements BlockingHandler {
     }
 
     /**
-     * The same delete for the servers with the other replicas.
+     * The delete to forward to the other replicas.
      *
-     * @param rawPath path of the file, encoded
-     * @param token token for the file; empty for none
+     * @param rawPath the URL-encoded file path
+     * @param token the token for the file; empty for none
      */
     private record PeerDelete(String rawPath, String token) {}
 
     /**
-     * The servers with the other replicas. Empty for volumes with one replica, and for requests that another server has
-     * forwarded.
+     * Returns the servers with the other replicas. Empty for unreplicated volumes and for requests forwarded by another
+     * server.
      */
     private List<String> peers(Request request, Volume volume) {
         int copies = volume.placement().copies();
@@ -274,7 +274,11 @@ final class NeedleDeletes implements BlockingHandler {
         };
     }
 
-    /** @return body size of the record that was deleted there, 0 if there was none */
+    /**
+     * Deletes the file on the other replicas.
+     *
+     * @return the body size of the record deleted there, or 0 if there was none
+     */
     private long deleteOnPeers(Volume volume, PeerDelete peerDelete, List<String> peers) {
         if (peers.isEmpty()) return 0;
         return switch (replicas.delete(volume.id(), peerDelete.rawPath, peerDelete.token, peers)) {

@@ -24,18 +24,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * GET and HEAD of a file. A record of up to {@value #WHOLE_RECORD_BYTES} bytes is read in one piece: on the event loop if
- * it is in the page cache, else on a thread of its disk. A larger one is streamed by a virtual thread. Called on event
- * loops; safe for all of them.
+ * Handles GET and HEAD for a file. A record of up to {@value #WHOLE_RECORD_BYTES} bytes is read in one piece, on the
+ * event loop if it is in the page cache and on a disk thread otherwise. Larger records are streamed by a virtual
+ * thread. Called on event loops and safe to share between them.
  *
- * <p>Source: docs/protocol/volume-server.md, Reading a file, Transfers in flight. Requests that are refused in any case are refused
- * before they could wait; in SeaweedFS, requests with a bad token or for missing files wait first.
+ * <p>Source: docs/protocol/volume-server.md, Reading a file, In-flight limits. Requests that would be rejected anyway
+ * are rejected before they wait; in SeaweedFS, requests with a bad token or for missing files wait first.
  */
 final class NeedleReads implements EventLoopHandler {
-    /** Records up to here are held in memory while they are sent. */
+    /** Records up to this size are held in memory while they are sent. */
     static final int WHOLE_RECORD_BYTES = 128 << 10;
 
-    /** The same when many clients read their responses slowly. */
+    /** The lower limit that applies when many clients are reading their responses slowly. */
     private static final int SMALL_RECORD_BYTES = 16 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(NeedleReads.class);
@@ -91,7 +91,7 @@ final class NeedleReads implements EventLoopHandler {
     /** A parsed read request. */
     record ReadRequest(FileUrl url, FileId id, ReadQuery query) {}
 
-    /** A read of a volume that is not erasure-coded. */
+    /** A read from a regular (not erasure-coded) volume. */
     private record PlainRead(ReadRequest readRequest, Volume volume) {
         FindResult find() {
             NeedleKey key = readRequest.id.key();
@@ -133,8 +133,8 @@ final class NeedleReads implements EventLoopHandler {
     }
 
     /**
-     * Reads within the limit on concurrent downloads: above it the read is forwarded to another replica, or else the
-     * request waits. The response is streamed, so that its end is known.
+     * Reads subject to the concurrent download limit. Above the limit, the read is forwarded to another replica if
+     * possible and waits otherwise. The response is streamed so that its completion can be observed.
      */
     private Response readLimited(Exchange exchange, PlainRead plain) throws InterruptedException {
         Request request = exchange.request();
@@ -154,7 +154,11 @@ final class NeedleReads implements EventLoopHandler {
         return readStreamed(exchange, plain, () -> limiter.release(bytes));
     }
 
-    /** @param onClose called once, when the data was sent or will not be */
+    /**
+     * Streams a record.
+     *
+     * @param onClose called once, when the data has been sent or the read is abandoned
+     */
     private Response readStreamed(Exchange exchange, PlainRead plain, Runnable onClose) throws InterruptedException {
         if (!(plain.find() instanceof FindResult.Hit(var needle))) {
             onClose.run();
@@ -190,7 +194,7 @@ final class NeedleReads implements EventLoopHandler {
         return MissingFile.response(plain.volume().id());
     }
 
-    /** Asks the other replicas for the file. May block. */
+    /** Falls back to the other replicas after a failed read. May block. */
     private Response afterFailure(Request request, PlainRead plain, IOException failure) throws InterruptedException {
         Response refusal = failed(request, failure);
         if (plain.volume().placement().copies() == 1) return refusal;
@@ -203,7 +207,7 @@ final class NeedleReads implements EventLoopHandler {
         if (damaged) metrics.damagedRecord();
         metrics.readFailed();
         LOG.error("{} {} failed: {}", request.method(), request.rawPath(), failure.getMessage());
-        // The message contains local file names, so it goes only to the log.
+        // The failure message contains local file names, so it goes only to the log.
         return Response.error(500, damaged
                 ? "this server's replica of the file is corrupt, and no other replica could be read"
                 : "could not read the file; see the server log");

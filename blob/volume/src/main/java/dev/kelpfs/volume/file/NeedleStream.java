@@ -15,16 +15,16 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of a record that is too large for memory, read in pieces while it is sent. If all of it is sent, its
- * checksum is computed meanwhile; if that is wrong, the last piece is not sent and the connection is closed, so that a
- * client never takes damaged data for a complete response.
+ * The data of a record too large to hold in memory, read in pieces as it is sent. When the whole record is sent, its
+ * checksum is computed along the way. On a mismatch, the last piece is withheld and the connection is closed, so that a
+ * client never mistakes corrupt data for a complete response.
  */
 final class NeedleStream implements NeedleContent {
     private static final int PIECE_BYTES = 256 << 10;
-    /** Heap that an open stream uses. */
+    /** Heap buffer size of an open stream. */
     private static final int STREAM_BYTES = 32 << 10;
 
-    /** Data of at least this size is sent by the kernel ({@code sendfile}) if possible; for less, that is slower. */
+    /** Minimum size for using {@code sendfile}, which is slower for smaller data. */
     private static final int MIN_SENT_BYTES = 256 << 10;
     private static final int SENT_PIECE_BYTES = 512 << 10;
 
@@ -36,13 +36,17 @@ final class NeedleStream implements NeedleContent {
     private final Runnable closing;
 
     /**
-     * Reference count of the needle: one for this object until it is closed, and one for each piece that the kernel has
-     * not sent yet.
+     * The needle's reference count: one for this object until it is closed, plus one for each piece that the kernel has
+     * not yet sent.
      */
     private final AtomicInteger holders = new AtomicInteger(1);
     private boolean closed;
 
-    /** @param closing called once by {@link #close} */
+    /**
+     * Creates the stream.
+     *
+     * @param onClose called once by {@link #close}
+     */
     NeedleStream(
             FoundNeedle needle, NeedleMetadata metadata, DiskThreadPool disk, ByteBufAllocator buffers, Runnable closing) {
         this.closing = closing;
@@ -80,9 +84,9 @@ final class NeedleStream implements NeedleContent {
     }
 
     /**
-     * Sends the data with {@code sendfile}, in pieces. Each piece is read first, to compute the checksum and to bring
-     * it into the page cache, so that the event loop does not wait for the disk. The buffer is small enough for the
-     * processor's cache.
+     * Sends the data in pieces with {@code sendfile}. Each piece is read first, to compute the checksum and to load it
+     * into the page cache so that the event loop does not wait for the disk. The buffer is small enough to fit in the
+     * CPU cache.
      */
     private void send(BodySink sink, long from, long count, @Nullable CRC32C crc) throws IOException, InterruptedException {
         long end = from + count;
@@ -112,7 +116,7 @@ final class NeedleStream implements NeedleContent {
         }
     }
 
-    /** A piece that the kernel sends. */
+    /** A piece to be sent by the kernel. */
     private final class Piece implements FileBytes {
         private final long start;
         private final int count;
@@ -156,7 +160,7 @@ final class NeedleStream implements NeedleContent {
         }
     }
 
-    /** Reads all data once without sending it. */
+    /** Verifies the checksum by reading all the data without sending it. */
     @Override
     public void verify() throws IOException {
         CRC32C crc = new CRC32C();

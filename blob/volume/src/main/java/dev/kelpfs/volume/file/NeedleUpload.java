@@ -15,12 +15,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One upload on its way through the server. Its URL and headers are checked, its body is parsed, the file is prepared,
- * its record is stored and replicated, and the response is sent. Each stage sets the fields that later ones need; their
- * getters throw before that. For one thread at a time.
+ * State of one in-flight upload. The stages are: validate the URL and headers, parse the body, prepare the file, store
+ * and replicate the record, and send the response. Each stage sets the fields that later stages need; their getters
+ * throw if called too early. Not thread-safe.
  */
 final class NeedleUpload {
-    /** Headers that describe the content, kept beside those that users name. {@code Content-Type} has a field of its own. */
+    /** Content headers that are stored alongside the user metadata. {@code Content-Type} has a dedicated field. */
     private static final String CONTENT_ENCODING = "Content-Encoding";
     private static final String CONTENT_LANGUAGE = "Content-Language";
 
@@ -35,7 +35,11 @@ final class NeedleUpload {
     private @Nullable PreparedFile prepared;
     private @Nullable NeedleDraft record;
 
-    /** @param volume empty if the volume is on other servers only */
+    /**
+     * Creates an upload in its initial stage.
+     *
+     * @param volume empty if this server does not host the volume
+     */
     NeedleUpload(Request request, FileId id, Optional<Volume> volume, UploadQuery query, UploadFormat format) {
         this.request = request;
         this.id = id;
@@ -64,12 +68,12 @@ final class NeedleUpload {
         return format;
     }
 
-    /** Whether the volume has other replicas. */
+    /** Returns whether the upload must be sent to other replicas. */
     boolean hasReplicas() {
         return !query.replicate() && (volume.isEmpty() || volume.get().placement().copies() > 1);
     }
 
-    /** Ends the stage <em>parsed</em>. */
+    /** Completes the <em>parsed</em> stage. */
     void parsed(UploadedFile found) {
         file = found;
         metadata = UserMetadata.of(request.headers());
@@ -86,7 +90,7 @@ final class NeedleUpload {
         return !metadata.isEmpty();
     }
 
-    /** Whether the data is encoded in another way than gzip, which only clients undo. */
+    /** Returns whether the data has a content encoding other than gzip, which only clients decode. */
     boolean isEncodedForClients() {
         return metadata.containsKey(CONTENT_ENCODING);
     }
@@ -96,9 +100,9 @@ final class NeedleUpload {
     }
 
     /**
-     * Ends the stage <em>prepared</em>: makes the record, with the checksum of its data.
+     * Completes the <em>prepared</em> stage by building the record and its data checksum.
      *
-     * @throws dev.kelpfs.http.HttpException 400 if the user's metadata is too long
+     * @throws dev.kelpfs.http.HttpException 400 if the user metadata is too large
      */
     void prepared(PreparedFile ready) {
         prepared = ready;
@@ -110,7 +114,7 @@ final class NeedleUpload {
                 .ttl(query.ttl())
                 .compressed(ready.compressed())
                 .manifest(query.manifest());
-        // The forwarding server has acknowledged the upload already, so pairs that cannot be stored are left out.
+        // The forwarding server has already acknowledged the upload, so drop any pairs that cannot be stored.
         byte[] pairs = query.replicate() ? UserMetadata.encode(metadata) : UserMetadata.encodeAll(metadata);
         if (pairs.length > 0) draft.pairs(pairs);
         if (!query.hasTime()) draft.keepingStoredTime();
@@ -125,7 +129,11 @@ final class NeedleUpload {
         return Objects.requireNonNull(record, "not prepared yet");
     }
 
-    /** The same write for the servers with the other replicas. @param token token for the file; empty for none */
+    /**
+     * Returns this upload as a write for the other replicas.
+     *
+     * @param token the file's token, or empty if there is none
+     */
     ReplicaWrite replicaWrite(String token) {
         return new ReplicaWrite(
                 request.rawPath(), record().data(), record().checksum(), record().isCompressed(), query.manifest(),

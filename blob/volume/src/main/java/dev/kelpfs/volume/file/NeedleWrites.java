@@ -33,23 +33,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * POST and PUT of a file. A small file is parsed, prepared and stored on the event loop; a virtual thread takes over
- * when an operation would block, and handles large files from the start. Each is an {@link NeedleUpload}. Called on event
- * loops; safe for all of them.
+ * Handles file POST and PUT requests, each represented by a {@link NeedleUpload}. Small files are parsed, prepared and
+ * stored on the event loop, with a handoff to a virtual thread if an operation would block. Large files run on a
+ * virtual thread from the start. May be called from any event loop.
  *
  * <p>Source: docs/protocol/volume-server.md, Uploading a file, Overwriting a file, Replication.
  */
 final class NeedleWrites implements EventLoopHandler {
-    /**
-     * Bodies up to this size are read on the event loop: the largest record that is appended there, plus the headers of
-     * a form.
-     */
+    /** Maximum body size read on the event loop: the largest record that is appended inline, plus form headers. */
     private static final int COLLECTED_BYTES = Volume.INLINE_RECORD_BYTES + (8 << 10);
 
-    /** Maximum size of a form without the file in it. */
+    /** Maximum size of a form, excluding the file itself. */
     private static final long FORM_BYTES = 1 << 20;
 
-    /** This fraction of the memory for bodies is reserved for writes that other servers replicate. */
+    /** Reciprocal of the fraction of body memory that is reserved for replica writes from other servers. */
     private static final int REPLICA_MEMORY_FRACTION = 4;
 
     private static final Duration MAX_MEMORY_WAIT = Duration.ofSeconds(10);
@@ -79,8 +76,8 @@ final class NeedleWrites implements EventLoopHandler {
         this.whiteList = services.access().whiteList();
         this.tokens = services.writeTokens();
         this.replicas = new ReplicaSender(services);
-        // Prevents a deadlock: two servers whose memory is full of uploads that wait for each other must still accept
-        // each other's replicas.
+        // Prevents a deadlock: two servers whose memory is full of uploads waiting on each other must still accept each
+        // other's replica writes.
         long forReplicas = services.limits().bodyMemoryBytes() / REPLICA_MEMORY_FRACTION;
         this.replicaMemory = new UploadMemory(forReplicas, services.environment().ticker());
         this.memory = new UploadMemory(services.limits().bodyMemoryBytes() - forReplicas, services.environment().ticker());
@@ -116,7 +113,7 @@ final class NeedleWrites implements EventLoopHandler {
         }
     }
 
-    /** Checks the URL and headers of a request. */
+    /** Validates the request URL and headers. */
     private NeedleUpload accept(Request request) throws IOException {
         UploadQuery query = query(request);
         FileUrl url = FileUrl.ofUpload(request.path());
@@ -151,7 +148,7 @@ final class NeedleWrites implements EventLoopHandler {
         return UploadQuery.of(name -> request.query().first(name).orElse(""), clock.instant());
     }
 
-    /** Stores an upload on the event loop, as long as nothing would block. */
+    /** Stores an upload on the event loop, unless that would block. */
     private void storeInline(Exchange exchange, NeedleUpload upload, ByteBuf body) {
         try {
             upload.parsed(UploadParser.inMemory(upload.request(), upload.format(), upload.query().typeRule(), body));
@@ -172,9 +169,9 @@ final class NeedleWrites implements EventLoopHandler {
     }
 
     /**
-     * An upload that is stored on the event loop.
+     * An upload being stored on the event loop.
      *
-     * @param peers the servers with the other replicas
+     * @param peers the servers hosting the other replicas
      */
     private final class InlineAppend implements RecordAppender.PendingAppend {
         private final Exchange exchange;
@@ -204,7 +201,7 @@ final class NeedleWrites implements EventLoopHandler {
 
         @Override
         public boolean acceptsUnchanged() {
-            // With peers, the stored record has to be read, because they get its name and times.
+            // Peers need the name and timestamps of the stored record, so it has to be read if there are any.
             return peers.isEmpty();
         }
 
@@ -248,7 +245,7 @@ final class NeedleWrites implements EventLoopHandler {
         UploadMemory share = upload.query().replicate() ? replicaMemory : memory;
         try (UploadBuffers body = new UploadBuffers(
                 share, request.remoteAddress().getAddress(), buffers, fileLimitBytes, MAX_MEMORY_WAIT, ticker)) {
-            // Reserved before the body is read, so that waiting uploads use no memory.
+            // Reserve before reading the body, so that queued uploads use no memory.
             body.reserve(announced != Request.UNKNOWN_LENGTH ? announced : UploadBuffers.STEP_BYTES);
             upload.parsed(UploadParser.streamed(request, upload.format(), upload.query().typeRule(), body));
             check(upload);
@@ -273,11 +270,11 @@ final class NeedleWrites implements EventLoopHandler {
         }
     }
 
-    /** Stores a prepared upload here and on the other replicas, and waits for all. */
+    /** Stores a prepared upload locally and on the other replicas, and waits for all of them. */
     private Response store(NeedleUpload upload) {
         if (upload.volume().isEmpty()) return replicas.forward(upload);
         Optional<List<String>> peers = upload.hasReplicas() ? Optional.of(replicas.peers(upload.volume().get())) : Optional.empty();
-        // With replicas, all servers sync at the same time, after the write was sent.
+        // With replicas, all servers fsync in parallel after the write has been sent.
         boolean syncNow = upload.query().fsync() && peers.isEmpty();
         AppendResult result = appender.append(upload.volume().get(), upload.id(), upload.record(),
                 syncNow ? Durability.POWER_LOSS : Durability.PROCESS_DEATH);

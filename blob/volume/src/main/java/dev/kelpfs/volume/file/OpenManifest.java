@@ -3,7 +3,7 @@ package dev.kelpfs.volume.file;
 import dev.kelpfs.core.manifest.ChunkManifest;
 import dev.kelpfs.volume.manifest.ManifestMemory;
 
-/** A manifest in memory. Closing it frees its share of the manifest memory. */
+/** An in-memory manifest. Closing it releases its manifest memory reservation. */
 record OpenManifest(ChunkManifest content, ManifestMemory.Share memory) implements AutoCloseable {
     @Override
     public void close() {

@@ -20,10 +20,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens files of this server for threads that may wait, in plain and in erasure-coded volumes. Safe for all threads. */
+/** Opens local files in regular and erasure-coded volumes, for threads that may block. Thread-safe. */
 final class OpenRecords {
     private static final Logger LOG = LoggerFactory.getLogger(OpenRecords.class);
-    /** Records up to this size are verified before anything of them is sent, larger ones while they are sent. */
+    /** Records up to this size are verified before any data is sent; larger ones are verified while streaming. */
     private static final int VERIFIED_FIRST_BYTES = 1 << 20;
 
     private final Store store;
@@ -43,9 +43,9 @@ final class OpenRecords {
     }
 
     /**
-     * Opens a file; empty if there is none, or it cannot be read here.
+     * Opens a file, or returns empty if it does not exist or cannot be read locally.
      *
-     * @param closing runs once: when the content is closed, or if there is none
+     * @param onClose runs exactly once, when the content is closed or when no content is returned
      */
     Optional<UncompressedContent> open(FileId id, Runnable closing) {
         Optional<Volume> volume = store.volume(id.volume());
@@ -81,7 +81,11 @@ final class OpenRecords {
         }
     }
 
-    /** @param needle closed with the content, or if there is none */
+    /**
+     * Opens the content of a needle.
+     *
+     * @param needle closed along with the content, or immediately if no content is returned
+     */
     private Optional<UncompressedContent> open(FoundNeedle needle, FileId id, DiskThreadPool disk, Runnable closing) throws IOException {
         if (needle.isEmpty()) {
             needle.close();
@@ -100,13 +104,16 @@ final class OpenRecords {
         }
     }
 
-    /** Whether the record is the file of this id, and has its data itself. */
+    /** Returns whether the record belongs to this file id and holds its data directly. */
     boolean isServed(NeedleMetadata record, FileId id) {
         return record.hasCookie(id.cookie()) && !record.isManifest()
                 && !record.isExpired(EpochNanos.now(clock));
     }
 
-    /** Whether a file exists and has its data itself, so that its deletion leaves nothing behind. Reads the record. */
+    /**
+     * Returns whether the file exists and holds its data directly, so that deleting it leaves no orphans. Reads the
+     * record.
+     */
     boolean isDeletable(Volume volume, FileId id) throws IOException {
         if (!(volume.find(id.key()) instanceof FindResult.Hit(var needle))) return false;
         if (needle.isEmpty()) {
@@ -119,7 +126,7 @@ final class OpenRecords {
         }
     }
 
-    /** Counts and logs a read that failed, and has a damaged record restored from another copy. */
+    /** Counts and logs a failed read, and requests repair of a corrupt record from another replica. */
     void failed(FileId id, IOException reason) {
         metrics.readFailed();
         if (isDamage(reason)) metrics.damagedRecord();

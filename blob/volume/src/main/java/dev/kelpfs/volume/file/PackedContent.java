@@ -7,9 +7,9 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * Content that is stored as gzip data and inflated while it is read. Each call begins at the start of the data.
+ * Content that is stored gzipped and inflated on read. Every call starts inflating from the beginning.
  *
- * @param closing runs when it is closed
+ * @param onClose runs when the content is closed
  */
 record PackedContent(NeedleContent file, Runnable closing) implements UncompressedContent {
     @Override

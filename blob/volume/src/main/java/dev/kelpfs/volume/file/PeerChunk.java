@@ -11,9 +11,9 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * A chunk on another server, fetched when it is read.
+ * A chunk on another server, fetched on demand.
  *
- * @param bytes its length according to the manifest
+ * @param bytes the chunk length according to the manifest
  */
 record PeerChunk(PeerChunks peers, FileId id, long bytes, ManifestPath path) implements ContentSource {
     private static final int PIECE_BYTES = 64 << 10;
@@ -42,6 +42,6 @@ record PeerChunk(PeerChunks peers, FileId id, long bytes, ManifestPath path) imp
 
     @Override
     public void close() {
-        // Nothing to close: the connection is open only while the data is copied.
+        // Nothing to close: the connection is open only while data is being copied.
     }
 }

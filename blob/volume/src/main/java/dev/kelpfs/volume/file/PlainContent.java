@@ -4,7 +4,11 @@ import dev.kelpfs.http.BodySink;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Content that is sent as it is stored. @param closing runs when it is closed */
+/**
+ * Content that is served exactly as stored.
+ *
+ * @param onClose runs when the content is closed
+ */
 record PlainContent(NeedleContent file, Runnable closing) implements UncompressedContent {
     @Override
     public long writeTo(BodySink sink, long from, long count) throws IOException, InterruptedException {

@@ -20,32 +20,35 @@ import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
 /**
- * The data of an upload as it is stored: verified with the MD5 of the client, and compressed if that saves space.
+ * Upload data in its stored form: verified against the client's MD5, and compressed if that saves space.
  *
  * <p>Source: docs/protocol/volume-server.md, Uploading a file.
  *
  * @param data the bytes to store
- * @param compressed whether they are gzip
- * @param plainBytes uncompressed length
- * @param md5 base64 of the MD5 sent by the client; empty if it sent none
+ * @param compressed whether the bytes are gzipped
+ * @param plainBytes the uncompressed length
+ * @param md5 the Base64 MD5 sent by the client, or empty if it sent none
  * @param onClose called when the data is no longer needed
  */
 record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, String md5, Runnable onClose)
         implements AutoCloseable {
     private static final int COPY_BYTES = 16 << 10;
-    /** Less is never compressed: it saves less than a page of the disk, and takes as long as storing the file. */
+    /**
+     * Smaller files are never compressed: that would save less than a disk page and take as long as storing the file.
+     */
     private static final int MIN_SHRINKING_BYTES = 2 << 10;
 
-    /** For data that is owned by the upload and needs no cleanup. */
+    /** Wraps data that is owned by the upload and needs no cleanup. */
     private PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, String md5) {
         this(data, compressed, plainBytes, md5, () -> { });
     }
 
     /**
-     * Prepares a file if that takes microseconds, so that it can run on an event loop.
+     * Prepares a file if that takes only microseconds and can therefore run on an event loop.
      *
-     * @return empty if {@link #of} has to do it: large files that are compressed or inflated, and pictures that are rotated
-     * @throws HttpException 400 if the MD5 differs from the one sent by the client
+     * @return empty if {@link #of} is required: for large files that need compressing or inflating, and for images that
+     *     need rotating
+     * @throws HttpException 400 if the MD5 does not match the one sent by the client
      */
     static Optional<PreparedFile> ofSmall(NeedleUpload upload, UploadRotation rotation) {
         UploadedFile file = upload.file();
@@ -58,9 +61,10 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
     }
 
     /**
-     * Prepares any file; for virtual threads.
+     * Prepares any file. Call from a virtual thread.
      *
-     * @throws HttpException 400 if the MD5 is not the one that the client named, or the data is not gzip as it said
+     * @throws HttpException 400 if the MD5 does not match the one sent by the client, or data declared as gzip is not
+     *     gzip
      */
     static PreparedFile of(NeedleUpload upload, UploadRotation rotation) throws IOException, InterruptedException {
         UploadedFile file = upload.file();
@@ -78,7 +82,7 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
         return replicate || !mayShrink(upload) ? plain : compressed(plain);
     }
 
-    /** The same file as gzip data, if that is smaller. */
+    /** Returns the file gzipped if that makes it smaller, otherwise unchanged. */
     private static PreparedFile compressed(PreparedFile plain) {
         Optional<List<ByteBuffer>> packed =
                 plain.plainBytes <= SmallGzip.MAX_BYTES ? SmallGzip.compress(plain.data).map(List::of) : Gzip.compress(plain.data);
@@ -90,7 +94,10 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
         onClose.run();
     }
 
-    /** Prepares a file that another server replicates. Its uncompressed length is not needed, so it is not inflated. */
+    /**
+     * Prepares a file replicated from another server. The uncompressed length is not needed, so the data is not
+     * inflated.
+     */
     private static PreparedFile ofReplica(UploadedFile upload) {
         return new PreparedFile(upload.data(), upload.head().compressed(), upload.bytes(), "");
     }
@@ -106,7 +113,7 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
         return Gzip.isCompressibleType(type);
     }
 
-    /** Empty if the data is large, or is no gzip data of the usual form. */
+    /** Prepares a small client-compressed file. Returns empty if the data is large or not in the common gzip format. */
     private static Optional<PreparedFile> smallCompressedByClient(UploadedFile upload) {
         if (upload.bytes() > SmallGzip.MAX_BYTES) return Optional.empty();
         ByteBuf packed = Unpooled.wrappedBuffer(upload.data().toArray(ByteBuffer[]::new));
@@ -121,7 +128,7 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
         }
     }
 
-    /** MD5 and length are those of the plain data. */
+    /** Prepares a client-compressed file. The MD5 and length refer to the uncompressed data. */
     private static PreparedFile compressedByClient(UploadedFile upload) {
         MessageDigest digest = Md5.start();
         long plainBytes = 0;
@@ -133,7 +140,7 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
                 if (plainBytes > Gzip.MAX_PLAIN_BYTES) {
                     throw new HttpException(400, "gzip data inflates to more than " + Gzip.MAX_PLAIN_BYTES + " bytes, which is too large for one file; split it");
                 }
-                // Lets other virtual threads run.
+                // Let other virtual threads run.
                 Thread.yield();
             }
         } catch (IOException notGzip) {

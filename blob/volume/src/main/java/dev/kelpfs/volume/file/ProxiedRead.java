@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Fetches a file from another server and streams the response to the client. Always sends GET, as SeaweedFS does;
- * for HEAD, only the headers of the response are used.
+ * Fetches a file from another server and streams the response to the client. Always sends GET, as SeaweedFS does; for
+ * HEAD, only the headers of the response are used.
  *
  * <p>Source: docs/protocol/volume-server.md, Volumes on other servers.
  */
@@ -29,7 +29,7 @@ final class ProxiedRead {
     private static final int MAX_REDIRECTS = 3;
     private static final int FIRST_REFUSAL = 400;
 
-    /** Hop-by-hop headers, and those that every server sets itself; in lower case. */
+    /** Hop-by-hop headers and headers that each server sets itself, in lower case. */
     private static final Set<String> NOT_PASSED_ON = Set.of("connection", "keep-alive", "proxy-connection", "te", "trailer",
             "upgrade", "transfer-encoding", "content-length", "host", "expect", "date", "server");
 
@@ -39,15 +39,19 @@ final class ProxiedRead {
         this.peers = peers;
     }
 
-    /** @throws IOException if the other server gave no answer, or does not have the volume */
+    /**
+     * Fetches a file from the given server.
+     *
+     * @throws IOException if the server does not respond or does not have the volume
+     */
     Response fetch(Request request, String holder) throws IOException, InterruptedException {
         return open(request, holder).passedOn(request, ProxiedRead::isForwarded);
     }
 
     /**
-     * The same, but empty if the other server responds with an error.
+     * Like {@link #fetch}, but returns empty if the server responds with an error.
      *
-     * @throws IOException if it does not respond, or does not have the volume
+     * @throws IOException if the server does not respond or does not have the volume
      */
     Optional<Response> fetchUnlessRefused(Request request, String holder) throws IOException, InterruptedException {
         PeerResponse answer = open(request, holder);
@@ -56,7 +60,7 @@ final class ProxiedRead {
         return Optional.empty();
     }
 
-    /** The answer of another server to a change that was passed on, for the client. */
+    /** Converts another server's response to a forwarded write into a response for the client. */
     static Response passedOn(PeerOutcome.Responded answer) {
         Response response = Response.of(answer.status());
         for (Map.Entry<String, String> header : answer.headers()) {

@@ -9,10 +9,10 @@ import dev.kelpfs.volume.replication.ForwardedRequest;
 /**
  * The query parameters of a read.
  *
- * @param response changes to the headers of the response
- * @param readDeleted whether a deleted file is sent, as long as a vacuum has not removed it
- * @param manifestItself {@code cm=false}: the manifest of a chunked file is sent, not the file
- * @param resize how the file is resized if it is an image
+ * @param response response header overrides
+ * @param readDeleted whether to serve a deleted file that has not been vacuumed yet
+ * @param rawManifest {@code cm=false}: serve the manifest of a chunked file instead of its content
+ * @param resize how to resize the file if it is an image
  */
 record ReadQuery(ResponseOptions response, boolean readDeleted, boolean manifestItself, ResizeRequest resize) {
     /** A read without parameters. */

@@ -11,16 +11,16 @@ import dev.kelpfs.volume.metrics.VolumeMetrics;
 import java.io.IOException;
 
 /**
- * Appends records to volumes; all writes of files go through it. On an event loop, {@link #start} tries at once; while
- * the volume is locked by another write, it retries after the event loop has served other connections. After
- * {@value #MAX_LOOP_NANOS} ns, or if the volume syncs every write, a virtual thread calls {@link #append}, which waits
- * for the lock. Writes that run on a virtual thread use {@link #append} from the start. Safe for all threads.
+ * Appends records to volumes; all file writes go through this class. On an event loop, {@link #start} tries immediately
+ * and, while another write holds the volume lock, retries after the loop has served other connections. After
+ * {@value #MAX_LOOP_NANOS} ns, or if the volume syncs every write, a virtual thread calls {@link #append}, which blocks
+ * on the lock. Writes already on a virtual thread call {@link #append} directly. Thread-safe.
  */
 final class RecordAppender {
     /**
-     * The lock of a volume is usually free again when the event loop has served other connections, or when the thread
-     * that holds it has run again. Until then, retries are cheaper than another thread. Only a slow disk holds the lock
-     * longer.
+     * Time limit for retrying on the event loop. The volume lock is usually released by the time the loop has served
+     * other connections or the lock holder has been rescheduled, so retrying is cheaper than a thread handoff. Only a
+     * slow disk keeps the lock held longer.
      */
     private static final long MAX_LOOP_NANOS = 5_000_000;
 
@@ -45,25 +45,33 @@ final class RecordAppender {
         NeedleDraft record();
 
         /**
-         * Whether {@link AppendResult.Unchanged} is a final result; if not, {@link #continueBlocking} reads the stored
-         * record.
+         * Returns whether {@link AppendResult.Unchanged} is a final result. If not, {@link #continueBlocking} reads the
+         * stored record.
          */
         boolean acceptsUnchanged();
 
-        /** Runs the next attempt on this event loop, after other connections were served. */
+        /** Schedules the next attempt on this event loop, after other connections have been served. */
         void retryLater(Runnable attempt);
 
         /** Continues with {@link RecordAppender#append} on a virtual thread. */
         void continueBlocking();
 
-        /** @param result stored, or unchanged */
+        /**
+         * Called when the write succeeds.
+         *
+         * @param result stored or unchanged
+         */
         void stored(AppendResult result);
 
-        /** @param reason an {@link HttpException} if the volume refused it, else a bug; nothing is stored */
+        /**
+         * Called when the write fails; nothing was stored.
+         *
+         * @param reason an {@link HttpException} if the volume rejected the write; anything else indicates a bug
+         */
         void failed(RuntimeException reason);
     }
 
-    /** Appends on an event loop, without blocking it. */
+    /** Starts a non-blocking append on an event loop. */
     void start(PendingAppend append) {
         attempt(append, ticker.nanos());
     }
@@ -93,10 +101,10 @@ final class RecordAppender {
     }
 
     /**
-     * Appends and waits; for virtual threads.
+     * Appends a record and blocks until it is written. Call from a virtual thread.
      *
-     * @return whether it was stored now, or the same data was there already
-     * @throws HttpException 500 if the volume or the disk refused it, 503 if too many writes wait for the disk
+     * @return whether the record was stored or identical data already existed
+     * @throws HttpException 500 if the volume or disk rejected the write, 503 if the disk's write queue is full
      */
     AppendResult append(Volume volume, FileId id, NeedleDraft record, Durability durability) {
         long startNanos = ticker.nanos();
@@ -112,8 +120,8 @@ final class RecordAppender {
     }
 
     /**
-     * The same, but a small record is written by the calling thread itself if the volume is free soon: to wake a thread of the
-     * disk and wait for it takes longer.
+     * Like {@link #append}, but writes a small record on the calling thread if the volume lock becomes free quickly,
+     * which is faster than a handoff to a disk thread.
      */
     AppendResult appendSoon(Volume volume, FileId id, NeedleDraft record, Durability durability) {
         boolean isQuick =
@@ -154,7 +162,7 @@ final class RecordAppender {
         };
     }
 
-    /** Counts a failed write, and creates its error without the names of local directories. */
+    /** Counts a failed write and creates its error, with local directory names redacted. */
     HttpException refused(String reason) {
         metrics.writeFailed();
         return new HttpException(SERVER_FAULT, "failed to write to local disk: " + reasons.of(reason));

@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 
 /**
- * Reads small records in one piece for event loops: at once if the record is in the page cache, else on a thread of its disk. Safe for all
- * event loops.
+ * Reads small records whole on behalf of event loops: inline if the record is in the page cache, otherwise on a disk
+ * thread. May be called from any event loop.
  */
 final class RecordReads {
     private final Store store;
@@ -25,16 +25,24 @@ final class RecordReads {
         this.store = store;
     }
 
-    /** Gets the result of a read, on the event loop of its request. One of the two methods is called, once. */
+    /** Receives the result of a read on the request's event loop. Exactly one method is called, exactly once. */
     interface Receiver {
-        /** @param data of the record, whose checksum was verified; owned by this method */
+        /**
+         * Called when the read succeeds.
+         *
+         * @param data the checksum-verified record data; this method takes ownership
+         */
         void read(NeedleMetadata record, ByteBuf data);
 
-        /** The record is damaged, or the disk has failed. */
+        /** Called if the record is corrupt or the disk failed. */
         void failed(IOException reason);
     }
 
-    /** Reads a record. @param needle closed by this method */
+    /**
+     * Reads a record.
+     *
+     * @param needle closed by this method
+     */
     void read(Exchange exchange, Volume volume, FoundNeedle needle, Receiver then) {
         int bytes = (int) needle.recordBytes();
         ByteBuf record = buffer(exchange, needle, bytes);
@@ -62,7 +70,7 @@ final class RecordReads {
         }));
     }
 
-    /** Allocates the buffer of a record. Closes the needle if that fails, or the data file would stay open for ever. */
+    /** Allocates the record buffer. Closes the needle if allocation fails, since the data file would otherwise leak. */
     private static ByteBuf buffer(Exchange exchange, FoundNeedle needle, int bytes) {
         try {
             return exchange.allocator().directBuffer(bytes, bytes);
@@ -88,11 +96,11 @@ final class RecordReads {
     }
 
     /**
-     * Opens the data of a record for a thread that may wait.
+     * Opens the data of a record for a thread that may block.
      *
-     * @param needle closed with the content, or if this fails
-     * @param wholeBytes records up to this size are read now, larger ones while they are sent
-     * @param closing runs once, then
+     * @param needle closed along with the content, or on failure
+     * @param wholeBytes records up to this size are read eagerly; larger ones are streamed
+     * @param onClose runs once, when the content is closed or on failure
      */
     static NeedleContent open(FoundNeedle needle, int wholeBytes, DiskThreadPool disk, ByteBufAllocator buffers, Runnable closing)
             throws IOException {

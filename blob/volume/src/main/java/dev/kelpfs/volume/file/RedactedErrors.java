@@ -7,18 +7,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Removes the names of local directories from error messages of the storage engine, before they are sent to clients.
- * Safe for all threads.
- */
+/** Removes local directory names from storage engine error messages before they are sent to clients. Thread-safe. */
 final class RedactedErrors {
     private static final String NAME_CHARACTER = "[\\p{Alnum}._/-]";
 
     private final Pattern paths;
 
-    /** @param directories directories of data and index files */
+    /**
+     * Creates a redactor.
+     *
+     * @param directories the data and index directories
+     */
     RedactedErrors(Collection<Path> directories) {
-        // The longest first, because one directory may contain another.
+        // Longest first, because one directory may contain another.
         String names = directories.stream().map(Path::toString).sorted(Comparator.comparingInt(String::length).reversed())
                 .map(Pattern::quote).collect(Collectors.joining("|"));
         paths = Pattern.compile("(?<!" + NAME_CHARACTER + ")(?:" + names + ")(/|(?!" + NAME_CHARACTER + "))");

@@ -24,11 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads of volumes that are not mounted here: the file is fetched from a server that has the volume, or the client is
- * redirected there, or it gets 404. Called on event loops.
+ * Handles reads of volumes that are not mounted locally: proxies the file from a server that has the volume, redirects
+ * the client there, or returns 404. Called on event loops.
  *
- * <p>Source: docs/protocol/volume-server.md, Volumes on other servers; in SeaweedFS, 404 also means that no master
- * responded. A request that was forwarded once is not forwarded again, so that outdated locations cannot cause a loop.
+ * <p>Source: docs/protocol/volume-server.md, Volumes on other servers; in SeaweedFS, 404 can also mean that no master
+ * responded. A request is forwarded at most once, so stale locations cannot cause a loop.
  */
 final class RemoteReads {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteReads.class);
@@ -59,8 +59,8 @@ final class RemoteReads {
     }
 
     /**
-     * Reads a file from another replica, because this server is overloaded. Empty if it must be read here: no other
-     * server is known or responds, or the request was forwarded by one. Blocks.
+     * Reads a file from another replica because this server is overloaded. Returns empty if the file must be read
+     * locally: no other server is known or responds, or the request was already forwarded. Blocks.
      */
     Optional<Response> readAnotherCopy(Request request, VolumeId volume) throws InterruptedException {
         if (ForwardedRequest.is(request)) return Optional.empty();
@@ -72,9 +72,8 @@ final class RemoteReads {
     }
 
     /**
-     * Reads a file from another replica, because the local record cannot be read. Independent of the read mode, because
-     * the volume is on this server. Empty if no other replica has the file, or the request was forwarded by another
-     * server. Blocks.
+     * Reads a file from another replica because the local record is unreadable. Ignores the read mode, since the volume
+     * is on this server. Returns empty if no other replica has the file or the request was already forwarded. Blocks.
      */
     Optional<Response> readIntactCopy(Request request, VolumeId volume) throws InterruptedException {
         if (ForwardedRequest.is(request)) return Optional.empty();
@@ -91,15 +90,15 @@ final class RemoteReads {
 
     private Response respond(Request request, VolumeId volume) throws InterruptedException {
         LocationResult located = locations.locate(volume);
-        // Not 404, which a client would take for a deleted file. Without masters, 404 is right: no other server can
-        // have the volume.
+        // Do not return 404, which a client would interpret as a deleted file. Without masters 404 is correct, since no
+        // other server can have the volume.
         if (located instanceof LocationResult.Unknown(var reason) && locations != ReplicaLocator.WITHOUT_MASTER) {
             throw new HttpException(503, "volume " + volume + " is not on this server, and its location lookup failed: " + reason);
         }
         List<String> holders = others(located);
         if (!holders.isEmpty() && mode == ReadMode.PROXY) {
             Optional<Response> reply = fetched(request, volume, holders);
-            // The volume may have been moved since the last lookup, so it is looked up again.
+            // The volume may have moved since the last lookup, so look it up again.
             if (reply.isEmpty()) reply = fetched(request, volume, others(locations.locate(volume)));
             return reply.orElseGet(() -> Response.error(500, "volume " + volume + " is not on this server, and none of its replicas responded: " + String.join(", ", holders)));
         }
@@ -110,7 +109,7 @@ final class RemoteReads {
                 ? "which has no master to query" : "and the master has no location for it");
     }
 
-    /** The other servers that have it, in random order. */
+    /** Returns the other servers that host the volume, in random order. */
     private List<String> others(LocationResult located) {
         if (!(located instanceof LocationResult.At(var all))) return List.of();
         String own = self.get();
@@ -133,7 +132,7 @@ final class RemoteReads {
         return Optional.empty();
     }
 
-    /** What follows the file id, such as the size of a picture, holds there, too. */
+    /** Builds a redirect that preserves everything after the file id, such as an image size. */
     private Response redirect(Request request, String holder) {
         String query = request.rawQuery().isEmpty() ? "" : request.rawQuery() + "&";
         String target = scheme + holder + request.rawPath() + "?" + query + ForwardedRequest.PARAMETER;

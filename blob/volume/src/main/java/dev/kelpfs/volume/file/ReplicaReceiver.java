@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the small files that other servers of Kelp replicate by message: the same as an upload with
- * {@code type=replicate}, without an HTTP request. Runs on the event loop as long as nothing would block. Safe for all
- * event loops.
+ * Stores small files that other Kelp servers replicate as messages. Equivalent to an upload with
+ * {@code type=replicate}, but without an HTTP request. Runs on the event loop unless it would block. May be called from
+ * any event loop.
  */
 final class ReplicaReceiver implements MessageHandler {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaReceiver.class);
@@ -66,7 +66,7 @@ final class ReplicaReceiver implements MessageHandler {
         appender.start(write);
     }
 
-    /** Refuses the write, because the sender is not on the white list. */
+    /** Denies a write from a sender that is not on the white list. */
     void refuse(Sender sender) {
         respond(sender, ticker.nanos(),
                 new ReplicaResponse(UNAUTHORIZED, "this address is not on the volume server's white list"));
@@ -104,13 +104,15 @@ final class ReplicaReceiver implements MessageHandler {
         return draft.build();
     }
 
-    /** One received file. */
+    /** A received replica write. */
     private final class Write implements RecordAppender.PendingAppend {
         private final FileId id;
         private final Volume volume;
         private final Sender sender;
         private final long sinceNanos;
-        /** Its data is in {@link #message}, and after the first attempt in {@link #copy}. */
+        /**
+         * The record. Its data is backed by {@link #message} during the first attempt and by {@link #copy} afterwards.
+         */
         private NeedleDraft record;
         private final ByteBuf message;
         private @Nullable ByteBuf copy;
@@ -172,8 +174,8 @@ final class ReplicaReceiver implements MessageHandler {
         }
 
         /**
-         * False if the connection broke: the sender sends the file again then. The file may have been deleted since,
-         * and this write must not restore it.
+         * Returns false if the connection was lost, in which case the sender resends the file. The file may have been
+         * deleted in the meantime, and this write must not resurrect it.
          */
         private boolean isSenderConnected() {
             if (!sender.isClosed()) return true;
@@ -181,7 +183,7 @@ final class ReplicaReceiver implements MessageHandler {
             return false;
         }
 
-        /** Copies the data, because the buffer of the message is reused when the first attempt returns. */
+        /** Copies the data, because the message buffer is reused once the first attempt returns. */
         private void keepData() {
             if (copy != null) return;
             ByteBuf kept = message.readerIndex(0).copy();

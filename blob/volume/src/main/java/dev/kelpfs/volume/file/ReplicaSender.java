@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Replicates an upload to the other servers of its volume. If the data was stored already, for example because a client
- * retries, they get the name and times of the stored record, so that all replicas become equal.
+ * Replicates an upload to the other servers that host its volume. If the data was already stored, for example on a
+ * client retry, they receive the name and timestamps of the stored record so that all replicas converge.
  *
  * <p>Source: docs/protocol/volume-server.md, Replication.
  */
@@ -45,17 +45,17 @@ final class ReplicaSender {
         this.metrics = services.metrics();
     }
 
-    /** The servers with the other replicas, if their locations are cached. For event loops. */
+    /** Returns the servers hosting the other replicas, if their locations are cached. Safe to call on an event loop. */
     Optional<List<String>> knownPeers(NeedleUpload upload) {
         Volume volume = upload.volume().orElseThrow();
         return replicas.cachedPeers(volume.id(), volume.placement().copies());
     }
 
     /**
-     * The servers with the other replicas; may block.
+     * Returns the servers hosting the other replicas. May block.
      *
-     * @throws HttpException 500 if they are fewer than the replication of the volume; the upload must not be stored
-     *     then
+     * @throws HttpException 500 if there are fewer than the volume's replication requires, in which case the upload
+     *     must not be stored
      */
     List<String> peers(Volume volume) {
         return require(replicas.peers(volume.id(), volume.placement().copies()));
@@ -71,7 +71,7 @@ final class ReplicaSender {
         };
     }
 
-    /** Sends an upload that was stored on the event loop, and replies when all peers have stored it. */
+    /** Replicates an upload that was stored on the event loop, and responds once all peers have stored it. */
     void send(Exchange exchange, NeedleUpload upload, List<String> peers, Response reply) {
         long start = ticker.nanos();
         replicas.write(upload.id().volume(), replicaWrite(upload), peers, outcome -> {
@@ -87,12 +87,12 @@ final class ReplicaSender {
     }
 
     /**
-     * The same for virtual threads: returns when all peers have stored it, and this server has synced it if the client
-     * asked for that.
+     * Like {@link #send}, but for virtual threads. Blocks until all peers have stored the write and, if the client
+     * requested it, this server has synced it.
      *
-     * @param write the same write for the peers
-     * @param stored result of the local write
-     * @throws HttpException 500 if some peers have not stored it
+     * @param write the write to send to the peers
+     * @param stored the result of the local write
+     * @throws HttpException 500 if any peer failed to store the write
      * @throws IOException if the sync failed
      */
     void sendAndWait(Volume volume, FileId id, ReplicaWrite write, AppendResult stored, List<String> peers) throws IOException {
@@ -103,7 +103,7 @@ final class ReplicaSender {
         try {
             if (write.fsync()) volume.sync();
         } finally {
-            // Peers still read the data, even if the sync has failed.
+            // The data is still being sent to the peers, even if the sync failed.
             outcome.join();
         }
         metrics.replicatedWrite(ticker.nanos() - start);
@@ -111,10 +111,10 @@ final class ReplicaSender {
     }
 
     /**
-     * Forwards an upload for a volume that is not on this server to one that has it, which replicates it.
+     * Forwards an upload for a non-local volume to a server that hosts the volume, which then replicates it.
      *
-     * @return what that server has answered
-     * @throws HttpException 500 if none has
+     * @return that server's response
+     * @throws HttpException 500 if no server responded
      */
     Response forward(NeedleUpload upload) {
         ForwardedChanges.Result result = replicas.forwarded().write(
@@ -135,14 +135,14 @@ final class ReplicaSender {
         return new HttpException(500, "failed to write to replicas: " + reason + "; retry the upload");
     }
 
-    /** An upload for the servers with the other replicas. */
+    /** Converts an upload into a write for the other replicas. */
     ReplicaWrite replicaWrite(NeedleUpload upload) {
         return upload.replicaWrite(tokens.tokenToForward(upload.request()));
     }
 
     /**
-     * Builds the write from the stored record that has the same data. If the key has another record by now, its writer
-     * replicates that, and this upload is sent as it is.
+     * Builds the write from the stored record with the same data. If the key has since been overwritten, that writer
+     * replicates the new record and this upload is sent unchanged.
      */
     private ReplicaWrite storedWrite(Volume volume, FileId id, ReplicaWrite fresh) throws IOException {
         if (!(volume.find(id.key()) instanceof FindResult.Hit(var needle))) return fresh;

@@ -8,7 +8,7 @@ import dev.kelpfs.serving.RequestToken;
 import java.time.Duration;
 
 /**
- * Verifies the tokens (JWT) of requests. Without a key, all requests are allowed. Safe for all threads.
+ * Verifies request tokens (JWT). If no key is configured, all requests are allowed. Thread-safe.
  *
  * <p>Source: docs/protocol/configuration.md, Tokens.
  */
@@ -18,23 +18,27 @@ record TokenVerifier(TokenKey key) {
     private static final String MISSING = "missing jwt, which this server requires; " + SOURCE;
     private static final String WRONG = "wrong jwt: expired, issued for another file, or signed with a different key; " + SOURCE;
 
-    /** @throws HttpException 401 if tokens are required and the request has no valid one for this file */
+    /**
+     * Verifies the token of an HTTP request.
+     *
+     * @throws HttpException 401 if tokens are required and the request has no valid token for this file
+     */
     void require(Request request, FileUrl url) {
         if (key.isSet()) require(RequestToken.of(request), url);
     }
 
-    /** The same for a token that was not sent with an HTTP request. */
+    /** Verifies a token that did not arrive in an HTTP request. */
     void require(String token, FileUrl url) {
         if (key.admits(token, url.tokenSubject(), url.delta())) return;
         throw new HttpException(401, token.isEmpty() ? MISSING : WRONG);
     }
 
-    /** The token of the request, to forward to another server; empty if none is required. */
+    /** Returns the request's token for forwarding to another server, or an empty string if none is required. */
     String tokenToForward(Request request) {
         return key.isSet() ? RequestToken.of(request) : "";
     }
 
-    /** Issues a token for another file, for requests to other servers. */
+    /** Issues a token for another file, for use in requests to other servers. */
     String issue(FileId id) {
         return key.sign(id.toString(), LIFE);
     }

@@ -4,17 +4,17 @@ import dev.kelpfs.http.BodySink;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** The open content of a file, as it was before it was compressed. For one thread, which may wait. Close it. */
+/** The uncompressed content of an open file. Not thread-safe, and methods may block. Must be closed. */
 public interface UncompressedContent extends AutoCloseable {
     /**
-     * Sends a part, without copying it where that is possible.
+     * Writes a range of the content, with zero-copy where possible.
      *
-     * @return the number of bytes that were sent: fewer than {@code count} only if the file ends before
-     * @throws IOException if the sink failed, or the data is damaged
+     * @return the number of bytes written, which is less than {@code count} only at end of file
+     * @throws IOException if the sink failed or the data is corrupt
      */
     long writeTo(BodySink sink, long from, long count) throws IOException, InterruptedException;
 
-    /** Opens a stream from an offset on, which is valid until this content is closed. */
+    /** Opens a stream at the given offset. The stream is valid until this content is closed. */
     InputStream open(long from) throws IOException;
 
     @Override

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Refuses uploads with unsupported options, or with options that do not match the volume. (SeaweedFS ignores such
- * options.) Pure.
+ * Rejects uploads whose options are unsupported or do not match the volume. (SeaweedFS ignores such options.)
+ * Stateless.
  *
  * <p>Source: docs/protocol/volume-server.md, Uploading a file.
  */
@@ -23,7 +23,11 @@ final class UploadChecks {
 
     private UploadChecks() {}
 
-    /** @throws HttpException 501 if the request has a precondition */
+    /**
+     * Rejects conditional requests.
+     *
+     * @throws HttpException 501 if the request has a precondition
+     */
     static void requireNoConditions(Request request) {
         for (AsciiString condition : CONDITIONS) {
             if (request.headers().contains(condition)) {
@@ -33,9 +37,9 @@ final class UploadChecks {
     }
 
     /**
-     * Checks the head of an upload.
+     * Validates the URL and headers of an upload.
      *
-     * @throws HttpException 400 if it is a partial upload, or its options do not match the volume
+     * @throws HttpException 400 if it is a partial upload or its options do not match the volume
      */
     static void check(Request request, Optional<Volume> volume) {
         requireNoConditions(request);
@@ -50,9 +54,9 @@ final class UploadChecks {
     }
 
     /**
-     * Checks the time to live: a volume that expires takes all its files with it.
+     * Checks that the file's TTL does not exceed the volume's, since all files are deleted when a volume expires.
      *
-     * @throws HttpException 400 if the file would go earlier than it should
+     * @throws HttpException 400 if the file would expire prematurely
      */
     static void requireLasting(Request request, UploadQuery query, Volume volume) {
         Ttl limit = volume.ttl();
@@ -76,9 +80,9 @@ final class UploadChecks {
     }
 
     /**
-     * Checks an upload without data, which is stored without metadata and time to live.
+     * Validates an empty upload, which is stored without metadata or TTL.
      *
-     * @throws HttpException 400 if it has metadata or its own time to live
+     * @throws HttpException 400 if it has metadata or its own TTL
      */
     static void checkEmpty(NeedleUpload upload) {
         if (upload.hasMetadata()) {

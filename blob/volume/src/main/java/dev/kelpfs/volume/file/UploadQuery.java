@@ -9,17 +9,17 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The query parameters of an upload that affect the record.
+ * The upload query parameters that affect the record.
  *
- * @param modifiedEpochSeconds {@code ts}, or the moment of the upload
- * @param hasTime whether the client named the time
- * @param ttl none when the parameter is missing; the record then takes over the volume's
- * @param manifest {@code cm}: the data names the chunks of a larger file
- * @param fsync the answer waits until the data is on the disk
- * @param replicate another server forwards what it was sent; nothing is passed on or changed
+ * @param modifiedEpochSeconds {@code ts}, or the upload time
+ * @param hasTime whether the client specified the time
+ * @param ttl none if the parameter is absent, in which case the record inherits the volume's TTL
+ * @param manifest {@code cm}: the data is a manifest listing the chunks of a larger file
+ * @param fsync whether the response waits until the data is on disk
+ * @param replicate whether this is a replica write from another server, which is neither forwarded nor modified
  */
 record UploadQuery(long modifiedEpochSeconds, boolean hasTime, Ttl ttl, boolean manifest, boolean fsync, boolean replicate) {
-    /** All parameters that an upload may have. */
+    /** All supported upload parameters. */
     static final KnownParameters PARAMETERS = KnownParameters.of(List.of("cm", "collection", "fsync", "replication", "ts", "ttl", "type"));
 
     private static final long LOW_40_BITS = (1L << 40) - 1;
@@ -30,16 +30,16 @@ record UploadQuery(long modifiedEpochSeconds, boolean hasTime, Ttl ttl, boolean 
         String first(String name);
     }
 
-    /** An upload without parameters. */
+    /** Returns the query of an upload without parameters. */
     static UploadQuery plain(Instant now) {
         return new UploadQuery(now.getEpochSecond(), false, Ttl.NONE, false, false, false);
     }
 
     /**
-     * Reads the parameters.
+     * Parses the parameters.
      *
-     * @throws HttpException 400 if a value cannot be read. (SeaweedFS takes it for a missing one, so that a file with a
-     *     misspelt time to live is kept for ever; what its servers pass on is taken so.)
+     * @throws HttpException 400 if a value is malformed. (SeaweedFS treats it as absent, so a file with a mistyped TTL
+     *     never expires. Replica writes keep that lenient behavior.)
      */
     static UploadQuery of(Parameters parameters, Instant now) {
         boolean replicate = parameters.first("type").equals("replicate");
@@ -49,13 +49,13 @@ record UploadQuery(long modifiedEpochSeconds, boolean hasTime, Ttl ttl, boolean 
                 flag("cm", parameters.first("cm"), replicate), flag("fsync", parameters.first("fsync"), replicate), replicate);
     }
 
-    /** The rule for which media type is stored with the file. */
+    /** Returns the rule that selects the media type to store with the file. */
     MediaTypeRule typeRule() {
         if (replicate) return MediaTypeRule.AS_SENT;
         return manifest ? MediaTypeRule.OF_MANIFEST : MediaTypeRule.GUESSED;
     }
 
-    /** 0 for none. */
+    /** Parses the modification time; returns 0 if there is none. */
     private static long modified(String text, boolean replicate) {
         if (text.isEmpty()) return 0;
         try {

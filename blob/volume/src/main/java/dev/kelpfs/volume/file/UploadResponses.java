@@ -8,7 +8,7 @@ import dev.kelpfs.storage.volume.AppendResult;
 import io.netty.util.AsciiString;
 
 /**
- * Responses to uploads that were stored.
+ * Builds responses to successful uploads.
  *
  * <p>Source: docs/protocol/volume-server.md, Uploading a file, Overwriting a file.
  */
@@ -18,7 +18,11 @@ final class UploadResponses {
 
     private UploadResponses() {}
 
-    /** @param result stored, or unchanged */
+    /**
+     * Builds the response for an append result.
+     *
+     * @param result stored or unchanged
+     */
     static Response of(NeedleUpload upload, AppendResult result) {
         return switch (result) {
             case AppendResult.Stored stored -> stored(upload, stored.checksum());
@@ -27,7 +31,7 @@ final class UploadResponses {
         };
     }
 
-    /** 201 with a description of the stored file. */
+    /** Builds a 201 response that describes the stored file. */
     static Response stored(NeedleUpload upload, int checksum) {
         String etag = NeedleChecksum.etag(checksum);
         JsonObject json = new JsonObject()

@@ -1,11 +1,11 @@
 /**
- * Files over HTTP: reads, writes and deletes. {@link dev.kelpfs.volume.file.FileRoutes} is the entry; behind it are {@code
- * NeedleReads}, {@code NeedleWrites} and {@code NeedleDeletes}. Small reads and writes are done on the event loop itself and must never
- * wait there.
+ * File reads, writes and deletes over HTTP. {@link dev.kelpfs.volume.file.FileRoutes} is the entry point and dispatches
+ * to {@code NeedleReads}, {@code NeedleWrites} and {@code NeedleDeletes}. Small reads and writes run directly on the
+ * event loop and must never block it.
  *
- * <p>An upload is one object, {@code Upload}, that goes through stages: parsed, prepared, stored, replicated, answered. All
- * records are appended by {@code RecordAppender}, those of clients and those of other servers. What HTTP content means in general
- * is in {@code dev.kelpfs.content}.
+ * <p>An upload is a single {@code NeedleUpload} object that moves through stages: parse, prepare, store, replicate,
+ * respond. {@code RecordAppender} appends all records, whether they come from clients or from other servers. General
+ * HTTP content handling is in {@code dev.kelpfs.content}.
  *
  * <p>Source: docs/protocol/volume-server.md, File URLs, Reading a file, Uploading a file, Deleting a file.
  */

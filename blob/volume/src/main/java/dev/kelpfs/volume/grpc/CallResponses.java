@@ -12,18 +12,24 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Completes gRPC calls, and converts all failures into gRPC statuses. Source: docs/protocol/volume-server.md, gRPC interface. */
+/**
+ * Completes gRPC calls, and converts all failures into gRPC statuses. Source: docs/protocol/volume-server.md, gRPC
+ * interface.
+ */
 public final class CallResponses {
     private static final Logger LOG = LoggerFactory.getLogger(CallResponses.class);
 
     private CallResponses() {}
 
-    /** An error as SeaweedFS sends it: code UNKNOWN, and a message that its tools parse. */
+    /** Creates a SeaweedFS-style error: code UNKNOWN, with a message that SeaweedFS tools parse. */
     public static StatusException failed(String message) {
         return Status.UNKNOWN.withDescription(message).asException();
     }
 
-    /** Like {@link #failed}, for a volume that is not mounted on this server. The message follows SeaweedFS's for the same call. */
+    /**
+     * Like {@link #failed}, for a volume that is not mounted on this server. The message follows SeaweedFS's for the
+     * same call.
+     */
     public static StatusException volumeNotFound(String message) {
         return ErrorCode.VOLUME_NOT_FOUND.asException(Status.UNKNOWN.withDescription(message));
     }

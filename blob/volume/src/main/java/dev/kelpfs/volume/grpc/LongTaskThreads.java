@@ -9,15 +9,19 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 
 /**
- * Runs long disk work that must not be interrupted: each task gets a platform thread, up to a limit, while the calling
- * virtual thread waits. Safe for all threads.
+ * Runs long disk operations that must not be interrupted. Each task gets a platform thread, up to a limit, while the
+ * calling virtual thread waits. Thread-safe.
  */
 public final class LongTaskThreads {
     private final String what;
     private final int mostAtOnce;
     private final Semaphore threads;
 
-    /** @param what name of the tasks, in the plural, for messages */
+    /**
+     * Creates a task runner.
+     *
+     * @param taskName plural name of the tasks, used in messages
+     */
     public LongTaskThreads(String what, int mostAtOnce) {
         this.what = what;
         this.mostAtOnce = mostAtOnce;
@@ -25,13 +29,13 @@ public final class LongTaskThreads {
     }
 
     /**
-     * Runs the work, and waits for its end.
+     * Runs the work and waits for it to finish.
      *
      * @throws StatusException if too many tasks are running
      */
     public <T> T run(String threadName, Callable<T> work) throws StatusException, IOException {
         acquire();
-        // The permit is released before the caller gets the result, because it may start the next task at once.
+        // Release the permit before the caller gets the result, because it may start the next task immediately.
         FutureTask<T> task = new FutureTask<>(() -> {
             try {
                 return work.call();
@@ -59,7 +63,7 @@ public final class LongTaskThreads {
     }
 
     /**
-     * Starts the work and returns at once.
+     * Starts the work and returns immediately.
      *
      * @param work must not throw
      * @throws StatusException if too many tasks are running

@@ -1,6 +1,6 @@
 /**
- * Shared by the gRPC services of a volume server: {@link dev.kelpfs.volume.grpc.CallResponses} converts errors into
- * statuses, {@link dev.kelpfs.volume.grpc.LongTaskThreads} runs long disk work.
+ * Support classes shared by the volume server's gRPC services: {@link dev.kelpfs.volume.grpc.CallResponses} converts
+ * errors into statuses, and {@link dev.kelpfs.volume.grpc.LongTaskThreads} runs long disk operations.
  */
 @NullMarked
 package dev.kelpfs.volume.grpc;

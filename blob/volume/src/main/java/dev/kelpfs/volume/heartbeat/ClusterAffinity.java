@@ -4,24 +4,28 @@ import dev.kelpfs.core.ServerAddress;
 import java.time.Duration;
 
 /**
- * The cluster to which this server belongs, and the rule for moving to another one: it follows a leader of another
- * cluster only if that master was configured at the start, and all masters of its own cluster have not responded for
- * {@link #TIMEOUT}. A second cluster that was created by mistake therefore takes no servers from the first, and a
- * cluster whose masters lost their state gets its servers back. Pure and immutable.
+ * The cluster this server belongs to, and the rule for switching clusters. The server follows another cluster's leader
+ * only if that master was configured at startup and no master of its own cluster has responded for {@link #TIMEOUT}. An
+ * accidentally created second cluster therefore cannot steal servers from the first, while a cluster whose masters lost
+ * their state regains its servers. Immutable and free of side effects.
  *
- * @param cluster cluster id; empty before a master of Kelp has accepted this server
- * @param heardNanos when a master of that cluster responded last, or the start of this process
+ * @param cluster the cluster id; empty until a Kelp master has accepted this server
+ * @param lastResponseNanos when a master of that cluster last responded, or the process start time
  */
 record ClusterAffinity(String cluster, long heardNanos) {
-    /** How long all masters of the own cluster must have been silent before another one is followed. */
+    /** How long all masters of this server's cluster must be unresponsive before it follows another cluster. */
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** The decision on a leader of another cluster. */
+    /** The decision whether to follow another cluster's leader. */
     sealed interface Verdict {
-        /** Follow it: the own masters do not respond. */
+        /** Follow the leader, because this cluster's masters are unresponsive. */
         record Follow() implements Verdict {}
 
-        /** @param reason for administrators; the same text as long as nothing changes */
+        /**
+         * Do not follow the leader.
+         *
+         * @param reason an explanation for operators; stable as long as the situation is unchanged
+         */
         record Refuse(String reason) implements Verdict {}
     }
 
@@ -29,21 +33,21 @@ record ClusterAffinity(String cluster, long heardNanos) {
         return !cluster.isEmpty();
     }
 
-    /** True if leaders of that cluster may be followed at any time. */
+    /** Returns whether the given cluster is this server's own, whose leaders may always be followed. */
     boolean isOwn(String other) {
         return cluster.equals(other);
     }
 
-    /** A master responded that belongs to the cluster of this server; if it had none, it belongs to that one from now on. */
+    /** Records a response from a master of this server's cluster. An unbound server joins that master's cluster. */
     ClusterAffinity masterResponded(String from, long nowNanos) {
         return new ClusterAffinity(from, nowNanos);
     }
 
     /**
-     * Decides whether to follow a leader of another cluster.
+     * Decides whether to follow another cluster's leader.
      *
-     * @param given whether it is one of the configured masters
-     * @param file path of the file with the id of the own cluster, for the message
+     * @param configured whether the leader is one of the configured masters
+     * @param file path of the cluster id file, used in the message
      */
     Verdict decide(ServerAddress leader, String other, boolean given, String file, long nowNanos) {
         String who = "master " + leader.http() + " leads cluster " + other + ", but this server belongs to cluster " + cluster;

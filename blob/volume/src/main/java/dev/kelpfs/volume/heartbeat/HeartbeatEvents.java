@@ -2,20 +2,23 @@ package dev.kelpfs.volume.heartbeat;
 
 import dev.kelpfs.core.ServerAddress;
 
-/** Callbacks for what the masters send. Called on the heartbeat's thread. */
+/** Callbacks for messages from masters. Called on the heartbeat thread. */
 public interface HeartbeatEvents {
     /**
-     * The settings of the master have arrived: with its first response, and whenever it repeats them.
+     * Called with the master's settings, which arrive in its first response and may be repeated later.
      *
-     * @param volumeSizeLimitBytes above it a volume takes no more writes; never 0
+     * @param volumeSizeLimitBytes size above which a volume stops accepting writes; never 0
      */
     void settings(long volumeSizeLimitBytes, boolean preallocate);
 
-    /** A master has accepted this server. The server may have missed deletions at other servers while it was disconnected. */
+    /**
+     * Called when a master accepts this server. The server may have missed deletions on other servers while it was
+     * disconnected.
+     */
     default void accepted(ServerAddress master) {
         // Does nothing by default.
     }
 
-    /** The connection to a master that had accepted this server has ended. */
+    /** Called when the connection to a master that had accepted this server ends. */
     void lost(ServerAddress master);
 }

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends heartbeats to the leading master: connects to the masters in order, follows the leader that they name, and
- * reconnects when a stream ends. Runs on one virtual thread; all methods may be called by any thread.
+ * Sends heartbeats to the leader: tries the masters in order, follows their leader redirects, and reconnects when a
+ * stream ends. Runs on a single virtual thread. Thread-safe.
  */
 public final class HeartbeatLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatLoop.class);
@@ -38,16 +38,15 @@ public final class HeartbeatLoop implements AutoCloseable {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition stopAsked = lock.newCondition();
-    /** Guarded by {@code lock}. */
     @GuardedBy("lock")
     private boolean stopping;
-    /** Guarded by {@code lock}. The stream that is open, accepted or not yet. */
+    /** The open stream, which may not have been accepted yet. */
     @GuardedBy("lock")
     private @Nullable HeartbeatStream current;
-    /** Guarded by {@code lock}. A leader that was discovered and is not connected yet. */
+    /** A newly discovered leader that is not connected yet. */
     @GuardedBy("lock")
     private Optional<ServerAddress> newLeader = Optional.empty();
-    /** Guarded by {@code lock}. The master that has accepted this server; empty if there is none. */
+    /** The master that has accepted this server, if any. */
     @GuardedBy("lock")
     private Optional<ServerAddress> master = Optional.empty();
 
@@ -65,12 +64,12 @@ public final class HeartbeatLoop implements AutoCloseable {
     }
 
     /**
-     * Starts the heartbeats.
+     * Starts sending heartbeats.
      *
-     * @param snapshots current state of the server; called on the heartbeat's thread for every message
-     * @param masters at least one, in the order they are tried
-     * @param known masters that were discovered earlier and stored on disk; tried after the others
-     * @param fatal called when the masters report that another server serves the same directories
+     * @param snapshots supplies the current server state; called on the heartbeat thread for every message
+     * @param masters at least one master, in the order to try them
+     * @param known previously discovered masters persisted on disk; tried after the others
+     * @param fatal called when the masters report that another server is serving the same directories
      */
     public static HeartbeatLoop start(
             List<ServerAddress> masters, KnownMasters known, NodeIdentity node, Supplier<NodeSnapshot> snapshots, RpcChannels channels,
@@ -81,7 +80,10 @@ public final class HeartbeatLoop implements AutoCloseable {
         return loop;
     }
 
-    /** Reports added and removed volumes to the master at once. Without a master, they are in the next full heartbeat. */
+    /**
+     * Immediately reports added and removed volumes to the master. If no master is connected, they are included in the
+     * next full heartbeat.
+     */
     public void volumesChanged() {
         lock.lock();
         try {
@@ -91,12 +93,12 @@ public final class HeartbeatLoop implements AutoCloseable {
         }
     }
 
-    /** All known masters, those of the command line first. */
+    /** Returns all known masters, with those from the command line first. */
     public List<ServerAddress> masters() {
         return watcher.masters();
     }
 
-    /** The master at which this server is registered now. */
+    /** Returns the master this server is currently registered with. */
     public Optional<ServerAddress> master() {
         lock.lock();
         try {
@@ -106,18 +108,21 @@ public final class HeartbeatLoop implements AutoCloseable {
         }
     }
 
-    /** The known masters of this server's cluster, or of SeaweedFS. */
+    /** Returns the known masters that belong to this server's cluster or run SeaweedFS. */
     public List<ServerAddress> ownMasters() {
         return watcher.ownMasters();
     }
 
-    /** Why a leader of another cluster is refused at the moment, as text for administrators; empty if none is. */
+    /**
+     * Returns an operator-facing explanation of why another cluster's leader is currently rejected, or an empty string
+     * if none is.
+     */
     public String refusal() {
         return watcher.refusal();
     }
 
     private final class Leaders implements LeaderWatcher.Listener {
-        /** This master leads, so the stream to another one is closed. */
+        /** Closes any stream to a master other than the new leader. */
         @Override
         public void leaderIs(ServerAddress leader) {
             lock.lock();
@@ -142,7 +147,7 @@ public final class HeartbeatLoop implements AutoCloseable {
         }
     }
 
-    /** Deregisters at the master, if there is one, and stops the heartbeats. Waits for that, at most 2 s. */
+    /** Deregisters from the master, if connected, and stops the heartbeats. Waits up to 2 s. */
     @Override
     public void close() {
         lock.lock();
@@ -170,8 +175,8 @@ public final class HeartbeatLoop implements AutoCloseable {
             Optional<ServerAddress> named = Optional.empty();
             boolean unreachable = false;
             int unanswered = 0;
-            // During an election, all masters refuse heartbeats. They report the new leader when there is one, so there
-            // is no need to try more often.
+            // During an election all masters reject heartbeats. They announce the new leader once elected, so there is
+            // no need to retry more often.
             while (pause(unreachable && watcher.isWatchingOwnCluster() ? ReconnectPolicy.MAX_WAIT : selector.waitFirst())) {
                 unreachable = false;
                 Optional<ServerAddress> newer = takeNewLeader();
@@ -207,7 +212,7 @@ public final class HeartbeatLoop implements AutoCloseable {
                         return;
                     }
                     case Ended.NamedLeader(var leader) -> {
-                        // During an election, masters may name the lost leader many times a second.
+                        // During an election, masters may report the previous leader many times per second.
                         if (!named.equals(Optional.of(leader))) LOG.info("master {} reports {} as the leader", address, leader);
                         named = Optional.of(leader);
                         selector = selector.redirectedTo(leader);
@@ -282,7 +287,7 @@ public final class HeartbeatLoop implements AutoCloseable {
         }
     }
 
-    /** Waits, but not if a new leader is known. Returns false if the loop must end. */
+    /** Sleeps unless a new leader is known. Returns false if the loop should exit. */
     private boolean pause(Duration time) {
         lock.lock();
         try {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Converts reports of the store into protocol messages. Pure. */
+/** Converts store reports into protocol messages. Stateless. */
 public final class HeartbeatMessages {
     private HeartbeatMessages() {}
 
@@ -36,7 +36,7 @@ public final class HeartbeatMessages {
                 store.shards().stream().map(HeartbeatMessages::message).toList());
     }
 
-    /** Totals of all directories with the same disk type. */
+    /** Totals across all directories with the same disk type. */
     private record OfType(long maxVolumes, long totalBytes, long freeBytes) {
         static OfType of(DirectoryReport directory) {
             return new OfType(directory.effectiveMaxVolumes(), directory.space().totalBytes(), directory.space().freeBytes());

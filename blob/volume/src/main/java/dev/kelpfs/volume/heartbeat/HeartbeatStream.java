@@ -21,24 +21,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One heartbeat stream to one master, from the first full heartbeat to its end. The thread in {@link #run} does all
- * the work; responses of the master and requests of other threads reach it through a bounded queue.
+ * A heartbeat stream to one master, from the first full heartbeat until the stream ends. The thread in {@link #run}
+ * does all the work; master responses and requests from other threads reach it through a bounded queue.
  */
 final class HeartbeatStream {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatStream.class);
 
-    /** Interval of the heartbeats, which masters of Kelp and of SeaweedFS expect. */
+    /** The heartbeat interval that both Kelp and SeaweedFS masters expect. */
     static final Duration PULSE = Duration.ofSeconds(5);
 
-    /** Number of intervals between full lists of the erasure-coded shards. */
+    /** Number of heartbeats between full reports of erasure-coded shards. */
     private static final int PULSES_PER_SHARD_BEAT = 17;
 
     private static final Duration FAREWELL_TIMEOUT = Duration.ofSeconds(1);
     private static final int MAX_WAITING_EVENTS = 256;
 
-    /** How a stream ended. */
+    /** The reason a stream ended. */
     sealed interface Ended {
-        /** This server stops. */
+        /** This server is shutting down. */
         record Stopped() implements Ended {}
 
         record NamedLeader(ServerAddress leader) implements Ended {}
@@ -47,7 +47,7 @@ final class HeartbeatStream {
 
         record Lost(String reason) implements Ended {}
 
-        /** The first heartbeat got no answer in this time. */
+        /** The first heartbeat received no response within the given time. */
         record NoResponse(Duration time) implements Ended {}
     }
 
@@ -73,7 +73,7 @@ final class HeartbeatStream {
     private final BlockingQueue<Event> events = new ArrayBlockingQueue<>(MAX_WAITING_EVENTS);
     private final AtomicBoolean changeWaits = new AtomicBoolean();
 
-    /** For the thread in {@link #run} only. */
+    /** Confined to the thread in {@link #run}. */
     private VolumeReportDeltas volumes = VolumeReportDeltas.START;
     private ShardReportDeltas shards = ShardReportDeltas.START;
 
@@ -91,7 +91,7 @@ final class HeartbeatStream {
         this.callbacks = callbacks;
     }
 
-    /** Has the thread of the stream send the changes. */
+    /** Signals the stream thread to send volume changes. */
     void volumesChanged() {
         if (changeWaits.compareAndSet(false, true) && !events.offer(new Event.VolumesChanged())) changeWaits.set(false);
     }
@@ -100,27 +100,27 @@ final class HeartbeatStream {
         return address.isSameServer(master);
     }
 
-    /** Another master is the leader now. */
+    /** Notifies the stream that another master is now the leader. */
     void leaderIs(ServerAddress leader) {
         while (!events.offer(new Event.LeaderKnown(leader))) events.poll();
     }
 
-    /** Ends the stream, because this master must not get heartbeats any more. */
+    /** Ends the stream because this master must no longer receive heartbeats. */
     void refuse(String reason) {
         while (!events.offer(new Event.StreamEnded(reason))) events.poll();
     }
 
-    /** Has the thread of the stream deregister this server and end the stream. */
+    /** Signals the stream thread to deregister this server and end the stream. */
     void stop() {
         while (!events.offer(new Event.Stop())) events.poll();
     }
 
-    /** True if the master has accepted this server; for the thread of the stream. */
+    /** Returns whether the master has accepted this server. Call only from the stream thread. */
     boolean wasAccepted() {
         return accepted;
     }
 
-    /** Runs the stream until it ends; must be called once only. */
+    /** Runs the stream until it ends. Must be called only once. */
     Ended run(Runnable onAccepted) {
         StreamObserver<Heartbeat> out = SeaweedGrpc.newStub(channels.to(address))
                 .withInterceptors(KelpPeerHeader.announced())
@@ -129,7 +129,7 @@ final class HeartbeatStream {
         try {
             ended = run(out, onAccepted);
         } catch (RuntimeException bug) {
-            // Reconnects after a bug too: a server without heartbeats would be worse.
+            // Reconnect even after a bug: a server that stops sending heartbeats would be worse.
             LOG.error("heartbeat stream to master {} failed", address, bug);
             ended = new Ended.Lost("internal error on this server: " + bug.getMessage());
         }
@@ -151,7 +151,7 @@ final class HeartbeatStream {
                 Event event = events.poll(Math.max(0, nextPulse - ticker.nanos()), TimeUnit.NANOSECONDS);
                 if (event == null) {
                     if (!accepted) {
-                        // The machine of the master may be down, so the connection is not reused.
+                        // The master's host may be down, so do not reuse the connection.
                         channels.forget(address);
                         return new Ended.NoResponse(answerTimeout);
                     }
@@ -232,9 +232,10 @@ final class HeartbeatStream {
         volumes = delta.next();
         delta.message().ifPresent(out::onNext);
         boolean isUnexplained = delta.message().isEmpty() && shardDelta.message().isEmpty();
-        // This message has no sizes and no marks. Until those follow, a volume that came from elsewhere seems to be empty and writable.
+        // A delta carries no sizes or flags. Until those arrive, a volume moved from another server appears empty and
+        // writable.
         boolean hasNew = delta.message().filter(message -> message.getNewVolumesCount() > 0).isPresent();
-        // If no volume was added or removed, one has changed, for example to read-only.
+        // If no volume was added or removed, one must have changed, for example to read-only.
         if (isUnexplained || (hasNew && volumes.changesOnly())) sendVolumes(out);
     }
 
@@ -250,12 +251,12 @@ final class HeartbeatStream {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (IllegalStateException alreadyEnded) {
-            // There is no connection to deregister on.
+            // The connection is already gone, so there is no way to deregister.
             return;
         }
     }
 
-    /** Passes the responses of the master to the thread of the stream; called by gRPC. */
+    /** Hands master responses to the stream thread. Called by gRPC. */
     private final class Responses implements StreamObserver<HeartbeatResponse> {
         @Override
         public void onNext(HeartbeatResponse answer) {

@@ -14,9 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the discovered masters and their cluster id in the data directory, so that the server can start when the
- * configured masters are down, and does not join another cluster by mistake. A text file: {@code cluster} and the id in
- * the first line, then one address a line. Without the file, the server joins the cluster of the configured masters.
+ * Persists the discovered masters and their cluster id in the data directory, so that the server can start while the
+ * configured masters are down and does not accidentally join another cluster. The file is plain text: {@code cluster}
+ * and the id on the first line, then one address per line. Without the file, the server joins the cluster of the
+ * configured masters.
  */
 public final class KnownMasters {
     private static final Logger LOG = LoggerFactory.getLogger(KnownMasters.class);
@@ -24,7 +25,11 @@ public final class KnownMasters {
     private static final int MAX_BYTES = 64 << 10;
     private static final String CLUSTER = "cluster ";
 
-    /** @param cluster id of the cluster; empty if none is stored */
+    /**
+     * The contents of the file.
+     *
+     * @param cluster the cluster id, or empty if none is stored
+     */
     record Content(String cluster, List<ServerAddress> masters) {
         static final Content NOTHING = new Content("", List.of());
 
@@ -36,13 +41,17 @@ public final class KnownMasters {
     private final Disk disk;
     private final Path file;
 
-    /** @param directory the first data directory; exists */
+    /**
+     * Creates an accessor for the file.
+     *
+     * @param directory the first data directory, which must exist
+     */
     public KnownMasters(Disk disk, Path directory) {
         this.disk = disk;
         this.file = directory.resolve(FILE);
     }
 
-    /** Reads the file; empty content if it does not exist or cannot be read. */
+    /** Reads the file. Returns empty content if it is missing or unreadable. */
     Content load() {
         List<ServerAddress> masters = new ArrayList<>();
         String cluster = "";
@@ -60,7 +69,7 @@ public final class KnownMasters {
         return new Content(cluster, masters);
     }
 
-    /** Path of the file, for messages that ask an administrator to remove it. */
+    /** Returns the file path, for messages that instruct an operator to remove the file. */
     String path() {
         return file.toString();
     }
@@ -74,7 +83,7 @@ public final class KnownMasters {
         }
     }
 
-    /** Replaces the file. A failure is logged and has no other effect. */
+    /** Replaces the file. Failures are logged and otherwise ignored. */
     void store(Content kept) {
         StringBuilder text = new StringBuilder();
         if (!kept.cluster().isEmpty()) text.append(CLUSTER).append(kept.cluster()).append('\n');

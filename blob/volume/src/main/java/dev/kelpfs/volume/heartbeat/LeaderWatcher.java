@@ -25,18 +25,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches all known masters for the current leader, and follows the one with the highest term, so that a paused or
- * partitioned master does not keep this server. Masters of another cluster are followed only if {@link ClusterAffinity}
- * allows it. Each master has a virtual thread; masters of SeaweedFS do not support the call and are not watched.
+ * Watches all known masters for the current leader and follows the one with the highest term, so that a paused or
+ * partitioned master cannot hold on to this server. Masters of another cluster are followed only if
+ * {@link ClusterAffinity} allows it. Uses one virtual thread per master. SeaweedFS masters do not support the call and
+ * are not watched.
  */
 final class LeaderWatcher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderWatcher.class);
     private static final Duration PAUSE = Duration.ofMillis(200);
-    /** The pause doubles so often for a master that is down while others tell who leads: a cluster may have thousands of servers. */
+    /**
+     * Maximum number of backoff doublings for a master that is down while others report the leader. The backoff matters
+     * because a cluster may have thousands of servers.
+     */
     private static final int MAX_DOUBLING = 4;
     private static final Duration PAUSE_FOR_SEAWEED = Duration.ofSeconds(30);
     private static final int MAX_MASTERS = 64;
-    /** How long a refusal is shown; a refused leader is seen again and again. */
+    /** How long a rejection is displayed. It is refreshed each time the rejected leader is seen again. */
     private static final Duration REFUSAL_LASTS = Duration.ofSeconds(10);
 
     private final RpcChannels channels;
@@ -46,31 +50,30 @@ final class LeaderWatcher implements AutoCloseable {
     private final CancellableContext context = Context.current().withCancellation();
 
     private final ReentrantLock lock = new ReentrantLock();
-    /** By HTTP address, those of the command line first. Guarded by {@link #lock}. */
+    /** Known masters by HTTP address, with those from the command line first. */
     @GuardedBy("lock")
     private final Map<String, ServerAddress> masters = new LinkedHashMap<>();
-    /** Guarded by {@link #lock}. */
     @GuardedBy("lock")
     private final List<Thread> threads = new ArrayList<>();
-    /** Guarded by {@link #lock}; term of the last leader that was reported to the listener. */
+    /** Term of the last leader reported to the listener. */
     @GuardedBy("lock")
     private long term = -1;
-    /** Guarded by {@link #lock}. */
+    /** Guarded by {@code lock}. */
     private ClusterAffinity affinity;
-    /** Guarded by {@link #lock}. */
+    /** Guarded by {@code lock}. */
     private final ObservedMasters observed;
-    /** Guarded by {@link #lock}: why a leader was refused last, and when. */
+    /** Reason for the most recent leader rejection; the next field holds its time. */
     @GuardedBy("lock")
     private String refusal = "";
     @GuardedBy("lock")
     private long refusedNanos;
 
-    /** Receives the results; must return quickly. */
+    /** Receives watch results. Callbacks must return quickly. */
     interface Listener {
-        /** The current leader; called repeatedly. */
+        /** Reports the current leader. Called repeatedly. */
         void leaderIs(ServerAddress leader);
 
-        /** A master that must not get heartbeats. */
+        /** Reports a master that must not receive heartbeats. */
         void refused(ServerAddress master);
     }
 
@@ -96,7 +99,7 @@ final class LeaderWatcher implements AutoCloseable {
         }
     }
 
-    /** All known masters, those of the command line first. */
+    /** Returns all known masters, with those from the command line first. */
     List<ServerAddress> masters() {
         lock.lock();
         try {
@@ -106,7 +109,9 @@ final class LeaderWatcher implements AutoCloseable {
         }
     }
 
-    /** The known masters of this server's cluster, or of SeaweedFS; their lookups can be trusted. */
+    /**
+     * Returns the known masters that belong to this server's cluster or run SeaweedFS. Their lookups can be trusted.
+     */
     List<ServerAddress> ownMasters() {
         lock.lock();
         try {
@@ -116,7 +121,9 @@ final class LeaderWatcher implements AutoCloseable {
         }
     }
 
-    /** True if a master of this server's cluster is being watched, so that a new leader is noticed at once. */
+    /**
+     * Returns whether a master of this server's cluster is being watched, so that a new leader is detected immediately.
+     */
     boolean isWatchingOwnCluster() {
         lock.lock();
         try {
@@ -127,12 +134,14 @@ final class LeaderWatcher implements AutoCloseable {
         }
     }
 
-    /** Why a master must not get heartbeats now; empty if it may. Never blocks. */
+    /**
+     * Returns the reason a master must not receive heartbeats right now, or an empty string if it may. Never blocks.
+     */
     String refusalReason(ServerAddress master) {
         lock.lock();
         try {
             String reason = foreignClusterReason(master);
-            // No watched master has named it, so its cluster must be asked for first.
+            // No watched master has reported this one, so query its cluster first.
             if (!reason.isEmpty() && learn(List.of(master))) LOG.info("Querying the cluster id of master {}", master);
             return reason;
         } finally {
@@ -140,7 +149,10 @@ final class LeaderWatcher implements AutoCloseable {
         }
     }
 
-    /** Why a leader of another cluster is refused, as text for administrators; empty if none is. */
+    /**
+     * Returns an operator-facing explanation of why another cluster's leader is rejected, or an empty string if none
+     * is.
+     */
     String refusal() {
         lock.lock();
         try {
@@ -191,16 +203,19 @@ final class LeaderWatcher implements AutoCloseable {
     }
 
     /**
-     * How long to leave a master alone that does not answer.
+     * Returns the backoff before retrying an unresponsive master.
      *
-     * @param failures calls in a row before the last one that brought nothing
-     * @param othersTell whether another master tells who leads
+     * @param failures number of consecutive failed calls before the last one
+     * @param othersReportLeader whether another master is reporting the leader
      */
     static Duration pauseAfter(int failures, boolean othersTell) {
         return othersTell ? Duration.ofNanos(PAUSE.toNanos() << Math.min(failures, MAX_DOUBLING)) : PAUSE;
     }
 
-    /** Includes the own cluster id, so that a master that lost its state does not bootstrap a new cluster too soon. */
+    /**
+     * Builds the request. It includes this server's cluster id, so that a master that lost its state does not bootstrap
+     * a new cluster prematurely.
+     */
     private WatchLeaderRequest request() {
         lock.lock();
         try {
@@ -271,7 +286,7 @@ final class LeaderWatcher implements AutoCloseable {
         return text.isEmpty() ? Optional.empty() : Optional.of(ServerAddress.parse(text));
     }
 
-    /** Stores the masters on disk. One thread at a time, so that the newest state is written last. */
+    /** Persists the masters. Calls are serialized so that the newest state is written last. */
     private void storeMasters() {
         synchronized (known) {
             KnownMasters.Content content;
@@ -293,7 +308,11 @@ final class LeaderWatcher implements AutoCloseable {
         return new KnownMasters.Content(affinity.cluster(), own);
     }
 
-    /** Handles a response from another cluster. @return whether this server moves there */
+    /**
+     * Handles a response from another cluster.
+     *
+     * @return whether this server switches to that cluster
+     */
     @GuardedBy("lock")
     private boolean followsOtherCluster(Optional<ServerAddress> leader, List<ServerAddress> members, LeaderView view) {
         if (leader.isEmpty()) return false;
@@ -309,7 +328,7 @@ final class LeaderWatcher implements AutoCloseable {
                 LOG.warn("No master of cluster {} has responded for {} s; now following master {} in cluster {}", affinity.cluster(), ClusterAffinity.TIMEOUT.toSeconds(), leader.get(), view.getClusterId());
                 refusal = "";
                 term = -1;
-                // Masters that belong only to the old cluster are removed, which ends their threads.
+                // Remove masters that belong only to the old cluster, which also ends their threads.
                 masters.values().removeIf(master -> !observed.isGiven(master) && members.stream().noneMatch(master::isSameServer));
                 yield true;
             }

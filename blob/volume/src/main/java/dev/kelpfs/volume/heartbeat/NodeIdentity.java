@@ -3,27 +3,27 @@ package dev.kelpfs.volume.heartbeat;
 import dev.kelpfs.wire.master.Heartbeat;
 
 /**
- * The identity of this server in its heartbeats.
+ * The identity this server reports in its heartbeats.
  *
- * @param host advertised host; with the port it is the server's address
- * @param nodeId stable id, {@code host:port} unless configured
+ * @param host the advertised host, which together with the port forms the server's address
+ * @param nodeId a stable id; defaults to {@code host:port}
  */
 public record NodeIdentity(
         String host, int port, int grpcPort, String publicUrl, String nodeId, String dataCenter, String rack) {
 
-    /** A new message for added and removed volumes, sent between two full heartbeats. */
+    /** Starts a delta message for volumes added or removed between full heartbeats. */
     Heartbeat.Builder brief() {
         return Heartbeat.newBuilder().setIp(host).setPort(port).setDataCenter(dataCenter).setRack(rack);
     }
 
-    /** A new full heartbeat, without volumes. */
+    /** Starts a full heartbeat, without volumes. */
     Heartbeat.Builder full() {
         return brief().setGrpcPort(grpcPort).setPublicUrl(publicUrl).setId(nodeId);
     }
 
     /**
-     * The last heartbeat of an orderly stop. It has no directories, by which masters tell it from a node that lost its
-     * volumes.
+     * Returns the final heartbeat of a graceful shutdown. It lists no directories, which lets masters distinguish it
+     * from a node that lost its volumes.
      */
     Heartbeat farewell() {
         return brief().setPublicUrl(publicUrl).setHasNoVolumes(true).build();

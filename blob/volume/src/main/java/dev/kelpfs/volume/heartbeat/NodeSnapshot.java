@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The state of this server at one moment, as protocol messages.
+ * A point-in-time snapshot of this server's state, as protocol messages.
  *
- * @param head a full heartbeat without volumes: identity, disks, directories, largest key
- * @param volumes all volumes to report, each id once
- * @param notReported volumes that the master may expect here: those with a version were deleted, the others have files here
- *     but are not served
- * @param shards of erasure-coded volumes, by volume and disk
+ * @param head a full heartbeat without volumes: identity, disks, directories and highest key
+ * @param volumes all volumes to report, with unique ids
+ * @param notReported volumes the master may expect here: those with a version were deleted, and the rest have files on
+ *     disk but are not served
+ * @param shards erasure-coded shards, by volume and disk
  */
 public record NodeSnapshot(
         Heartbeat head, List<ReportedVolume> volumes, List<VolumeShortInformationMessage> notReported,
@@ -27,18 +27,18 @@ public record NodeSnapshot(
         shards = List.copyOf(shards);
     }
 
-    /** A snapshot without shards. */
+    /** Creates a snapshot without shards. */
     public NodeSnapshot(Heartbeat head, List<ReportedVolume> volumes, List<VolumeShortInformationMessage> notReported) {
         this(head, volumes, notReported, List.of());
     }
 
-    /** Ids of volumes that have files here but are not served. */
+    /** Returns the ids of volumes that have files on disk but are not served. */
     Set<Integer> unserved() {
         return notReported.stream().filter(volume -> volume.getVersion() == 0).map(VolumeShortInformationMessage::getId)
                 .collect(Collectors.toSet());
     }
 
-    /** Digest of all volumes; 0 for none. */
+    /** Returns the digest of all volumes, or 0 if there are none. */
     long digest() {
         long digest = 0;
         for (ReportedVolume volume : volumes) digest ^= volume.hash();
@@ -46,9 +46,9 @@ public record NodeSnapshot(
     }
 
     /**
-     * One volume.
+     * A volume to report.
      *
-     * @param hash hash of the message
+     * @param hash the hash of the message
      */
     public record ReportedVolume(VolumeInformationMessage message, long hash) {
         static ReportedVolume of(VolumeInformationMessage message) {

@@ -10,25 +10,33 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The cluster id and name that each watched master reports for itself. Information from other masters is ignored,
- * because it may be outdated. Not safe for several threads.
+ * Tracks the cluster id and name that each watched master reports for itself. Second-hand information from other
+ * masters is ignored because it may be stale. Not thread-safe.
  */
 final class ObservedMasters {
     private static final int MAX_NAMES = 1000;
 
-    /** Cluster ids by HTTP address; the empty text for a master of Kelp that belongs to none yet. */
+    /** Cluster ids by HTTP address. An empty string denotes a Kelp master that has no cluster yet. */
     private final Map<String, String> clusters = new HashMap<>();
-    /** The masters' own names, by the address that was called. */
+    /** Each master's self-reported name, keyed by the address used to call it. */
     private final Map<String, String> names = new HashMap<>();
     private final Set<String> seaweed = new HashSet<>();
     private final Set<String> given = new HashSet<>();
 
-    /** @param given the masters of the command line */
+    /**
+     * Creates an empty tracker.
+     *
+     * @param configured the masters from the command line
+     */
     ObservedMasters(Collection<ServerAddress> given) {
         given.forEach(master -> this.given.add(master.http()));
     }
 
-    /** A master responded. @param self its own name for itself; empty if it sent none */
+    /**
+     * Records a response from a master.
+     *
+     * @param self the master's self-reported address, or empty if it sent none
+     */
     void responded(ServerAddress master, LeaderView view, Optional<ServerAddress> self) {
         if (clusters.size() >= MAX_NAMES) clusters.clear();
         seaweed.remove(master.http());
@@ -40,20 +48,23 @@ final class ObservedMasters {
         });
     }
 
-    /** The master does not support the call, so it belongs to SeaweedFS. */
+    /** Marks a master as SeaweedFS because it does not support the call. */
     void markSeaweed(ServerAddress master) {
         lost(master);
         seaweed.add(master.http());
     }
 
-    /** A master no longer responds. Its state is dropped, because another master may start at its address. */
+    /** Drops the state of an unresponsive master, because a different master may start at the same address. */
     void lost(ServerAddress master) {
         clusters.remove(master.http());
         String name = names.remove(master.http());
         if (name != null) clusters.remove(name);
     }
 
-    /** The cluster id that a master reports: an empty string if it has no cluster, {@code Optional.empty()} if unknown. */
+    /**
+     * Returns the cluster id that a master reports: an empty string if it has no cluster, or {@code Optional.empty()}
+     * if unknown.
+     */
     Optional<String> clusterOf(ServerAddress master) {
         return Optional.ofNullable(clusters.get(master.http()));
     }
@@ -62,7 +73,7 @@ final class ObservedMasters {
         return seaweed.contains(master.http());
     }
 
-    /** True for a master of the command line, also under its own name. */
+    /** Returns whether the master was configured on the command line, also matching its self-reported name. */
     boolean isGiven(ServerAddress master) {
         return given.contains(master.http());
     }

@@ -6,36 +6,38 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Selects the master to connect to next, and the wait before that. Pure and immutable: each result of a connection
- * returns the next state.
+ * Selects the next master to connect to and the backoff before connecting. Immutable: each connection outcome returns
+ * the next state.
  *
- * <p>The configured masters are tried in order. The first round and one more attempt have no wait; after that, every
- * round doubles it, from 50 ms to one second. SeaweedFS waits five seconds after any failure, during which a new
- * leader would not know the volumes of this server; one refused connection per second is cheap. If a master names a
- * leader, that one is tried at once; if they name each other in circles, the same waits apply.
+ * <p>The configured masters are tried in order. There is no backoff for the first round plus one attempt; after that it
+ * doubles every round, from 50 ms to one second. SeaweedFS waits five seconds after any failure, during which a new
+ * leader would not know this server's volumes, whereas one refused connection per second is cheap. A leader redirect is
+ * followed immediately; redirect loops are subject to the same backoff.
  *
- * @param seeds the configured masters, at least one
- * @param position index of the last tried seed
- * @param named a leader that a master named, tried next instead of a seed
- * @param failures failed attempts in a row
- * @param duplicates responses in a row that said that another server uses our directories
+ * @param seeds the configured masters; at least one
+ * @param position index of the last seed tried
+ * @param redirect a leader reported by a master, tried next instead of a seed
+ * @param failures number of consecutive failed attempts
+ * @param duplicates number of consecutive responses reporting that another server uses our directories
  */
 record ReconnectPolicy(
         List<ServerAddress> seeds, int position, Optional<ServerAddress> named, int failures, int duplicates) {
-    /** The first wait; later ones are multiples of it. */
+    /** The initial backoff; later ones are multiples of it. */
     static final Duration MIN_WAIT = Duration.ofMillis(50);
 
     static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
     /**
-     * After this many responses in a row that another server uses our directories, this server stops, so that no
-     * directory is served twice.
+     * Number of consecutive duplicate-directory responses after which this server stops, so that no directory is served
+     * twice.
      */
     static final int MAX_DUPLICATES = 4;
 
     private static final int MAX_DOUBLING = 5;
 
-    /** A running master responds to the first heartbeat at once, unless very many servers connect to it. */
+    /**
+     * A live master responds to the first heartbeat immediately, unless a very large number of servers are connecting.
+     */
     private static final Duration FIRST_ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
     private static final int MAX_ANSWER_DOUBLING = 3;
@@ -53,7 +55,7 @@ record ReconnectPolicy(
         return named.orElseGet(() -> seeds.get(position));
     }
 
-    /** How long to wait before connecting to {@link #address()}. */
+    /** Returns the backoff before connecting to {@link #address()}. */
     Duration waitFirst() {
         if (duplicates > 0) return Duration.ofSeconds(1L << duplicates);
         int rounds = failures / (seeds.size() + 1);
@@ -63,51 +65,54 @@ record ReconnectPolicy(
     }
 
     /**
-     * How long to wait for the answer to the first heartbeat: 5 s, doubled up to 40 s. A leader that all servers of a large cluster
-     * connect to would otherwise get all their lists of volumes again and again, and never be done.
+     * Returns the response timeout for the first heartbeat: 5 s, doubling up to 40 s. Otherwise a leader that all
+     * servers of a large cluster connect to would receive their volume lists over and over and never catch up.
      *
-     * @param unanswered first heartbeats in a row that got no answer
+     * @param consecutiveTimeouts number of consecutive first heartbeats that received no response
      */
     static Duration responseTimeout(int unanswered) {
         return Duration.ofNanos(FIRST_ANSWER_TIMEOUT.toNanos() << Math.min(unanswered, MAX_ANSWER_DOUBLING));
     }
 
-    /** True if another server uses our directories, so that this one must stop. */
+    /** Returns whether this server must stop because another server uses its directories. */
     boolean mustStop() {
         return duplicates >= MAX_DUPLICATES;
     }
 
-    /** The master has accepted this server. */
+    /** Returns the state after the master has accepted this server. */
     ReconnectPolicy accepted() {
         return new ReconnectPolicy(seeds, position, named, 0, 0);
     }
 
-    /** No connection, or the stream ended. A named leader is dropped, and the seed that named it is tried again. */
+    /**
+     * Returns the state after a failed connection or ended stream. Any redirect is dropped, and the seed that issued it
+     * is retried.
+     */
     ReconnectPolicy failed() {
         int next = named.isPresent() ? position : (position + 1) % seeds.size();
         return new ReconnectPolicy(seeds, next, Optional.empty(), failures + 1, duplicates);
     }
 
     /**
-     * The stream to a master that had accepted this server has ended. Usually only the connection broke, so the same
-     * master is tried first.
+     * Returns the state after an accepted stream has ended. Usually only the connection was lost, so the same master is
+     * tried first.
      */
     ReconnectPolicy again() {
         return new ReconnectPolicy(seeds, position, named, failures + 1, duplicates);
     }
 
-    /** The same state with other configured masters. */
+    /** Returns this state with a different list of seeds. */
     ReconnectPolicy withSeeds(List<ServerAddress> masters) {
         return masters.equals(seeds) ? this : new ReconnectPolicy(masters, position % masters.size(), named, failures, duplicates);
     }
 
-    /** A new leader is known: it is tried without a wait. */
+    /** Returns the state after a new leader is discovered, which is tried without backoff. */
     ReconnectPolicy withLeader(ServerAddress leader) {
         ReconnectPolicy sent = redirectedTo(leader);
         return new ReconnectPolicy(seeds, sent.position, sent.named, 0, duplicates);
     }
 
-    /** The master named another one as leader. */
+    /** Returns the state after the master has reported another master as the leader. */
     ReconnectPolicy redirectedTo(ServerAddress leader) {
         for (int i = 0; i < seeds.size(); i++) {
             if (seeds.get(i).isSameServer(leader)) return new ReconnectPolicy(seeds, i, Optional.empty(), failures + 1, duplicates);
@@ -115,7 +120,7 @@ record ReconnectPolicy(
         return new ReconnectPolicy(seeds, position, Optional.of(leader), failures + 1, duplicates);
     }
 
-    /** The master reports that another server has registered our directories. */
+    /** Returns the state after the master has reported that another server registered our directories. */
     ReconnectPolicy duplicate() {
         return new ReconnectPolicy(seeds, position, named, failures, duplicates + 1);
     }

@@ -7,20 +7,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tracks which erasure-coded shards were reported on one heartbeat stream, and builds the next message from the
- * difference. Pure and immutable; a new stream starts with {@link #START}.
+ * Tracks the erasure-coded shards reported on one heartbeat stream, and builds the next message as a delta. Immutable;
+ * a new stream starts with {@link #START}.
  *
- * <p>Source: docs/protocol/volume-server.md, Heartbeats of the volume server.
+ * <p>Source: docs/protocol/volume-server.md, Volume server heartbeats.
  *
- * @param announced the shards that were reported to the master
+ * @param announced the shards already reported to the master
  */
 record ShardReportDeltas(Map<Place, VolumeEcShardInformationMessage> announced) {
     static final ShardReportDeltas START = new ShardReportDeltas(Map.of());
 
-    /** The shards of one volume on one disk are reported together. */
+    /** A volume and disk; shards that share both are reported together. */
     record Place(int volume, int disk) {}
 
-    /** A message, if there is anything to report, and the state after it was sent. */
+    /** The message to send, if there is anything to report, and the resulting state. */
     record Step(Optional<Heartbeat> message, ShardReportDeltas next) {}
 
     private static ShardReportDeltas of(NodeSnapshot now) {
@@ -29,13 +29,13 @@ record ShardReportDeltas(Map<Place, VolumeEcShardInformationMessage> announced) 
         return new ShardReportDeltas(Map.copyOf(shards));
     }
 
-    /** The heartbeat that lists all shards, or reports that there are none. */
+    /** Builds the heartbeat that lists all shards or reports that there are none. */
     Step beat(NodeSnapshot now) {
         Heartbeat message = Heartbeat.newBuilder().addAllEcShards(now.shards()).setHasNoEcShards(now.shards().isEmpty()).build();
         return new Step(Optional.of(message), of(now));
     }
 
-    /** The message about shards that were added or removed since the last message. */
+    /** Builds the message for shards added or removed since the last message. */
     Step delta(NodeIdentity node, NodeSnapshot now) {
         ShardReportDeltas next = of(now);
         Heartbeat.Builder message = node.brief();
@@ -51,7 +51,7 @@ record ShardReportDeltas(Map<Place, VolumeEcShardInformationMessage> announced) 
         return all.getOrDefault(place, VolumeEcShardInformationMessage.getDefaultInstance()).getEcIndexBits();
     }
 
-    /** The same message with only some of its shards; empty for none. */
+    /** Returns the message restricted to the given shards, or empty if there are none. */
     private static Optional<VolumeEcShardInformationMessage> only(VolumeEcShardInformationMessage shards, int bits) {
         if (bits == 0) return Optional.empty();
         VolumeEcShardInformationMessage.Builder some = shards.toBuilder().setEcIndexBits(bits).clearShardSizes();

@@ -12,25 +12,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tracks which volumes were reported on one heartbeat stream, and builds the next message from the difference. Pure and
- * immutable; a new stream starts with {@link #START}.
+ * Tracks the volumes reported on one heartbeat stream, and builds the next message as a delta. Immutable; a new stream
+ * starts with {@link #START}.
  *
  * <p>Source: docs/protocol/master.md, Heartbeats, Volume digest.
  *
  * @param changesOnly whether the master compares digests, so that heartbeats contain only changed volumes
- * @param everythingNext whether the next heartbeat lists all volumes nevertheless
- * @param reportedHashes hash of each volume when it was last reported in full
- * @param announced all volumes that were reported to the master, in full or in short form
+ * @param fullReportNext whether the next heartbeat lists all volumes regardless
+ * @param reportedHashes the hash of each volume as of its last full report
+ * @param announced all volumes reported to the master, in full or short form
  */
 record VolumeReportDeltas(
         boolean changesOnly, boolean everythingNext, Map<Integer, Long> reportedHashes,
         Map<Integer, VolumeInformationMessage> announced) {
     static final VolumeReportDeltas START = new VolumeReportDeltas(false, true, Map.of(), Map.of());
 
-    /** A message, and the state after it was sent. */
+    /** The message to send and the resulting state. */
     record Step(Heartbeat message, VolumeReportDeltas next) {}
 
-    /** The same if there may be nothing to report. */
+    /** Like {@link Step}, but there may be nothing to report. */
     record Delta(Optional<Heartbeat> message, VolumeReportDeltas next) {}
 
     VolumeReportDeltas withChangesOnly() {
@@ -41,7 +41,7 @@ record VolumeReportDeltas(
         return new VolumeReportDeltas(changesOnly, true, reportedHashes, announced);
     }
 
-    /** The periodic heartbeat. */
+    /** Builds the periodic heartbeat. */
     Step beat(NodeSnapshot now) {
         Heartbeat.Builder message = now.head().toBuilder().setVolumeDigest(now.digest());
         Map<Integer, Long> hashes = new HashMap<>();
@@ -55,14 +55,14 @@ record VolumeReportDeltas(
         } else {
             for (ReportedVolume volume : now.volumes()) message.addVolumes(volume.message());
             message.setHasNoVolumes(now.volumes().isEmpty());
-            // Reported once for each stream. All masters ignore deleted volumes that they do not know; those of Kelp
-            // never assign an id again that they have seen in any message.
+            // Reported once per stream. All masters ignore unknown deleted volumes, and Kelp masters never reassign an
+            // id they have seen in any message.
             message.addAllDeletedVolumes(announced.isEmpty() ? now.notReported() : removed(now));
         }
         return new Step(message.build(), new VolumeReportDeltas(changesOnly, false, Map.copyOf(hashes), byId(now)));
     }
 
-    /** The message between two periodic heartbeats, about volumes that were added or removed since the last message. */
+    /** Builds the message sent between periodic heartbeats for volumes added or removed since the last message. */
     Delta delta(NodeIdentity node, NodeSnapshot now) {
         List<VolumeShortInformationMessage> come = new ArrayList<>();
         for (ReportedVolume volume : now.volumes()) {
@@ -78,7 +78,7 @@ record VolumeReportDeltas(
                 Optional.of(message), new VolumeReportDeltas(changesOnly, everythingNext, Map.copyOf(hashes), known));
     }
 
-    /** Masters of Kelp take a removed volume without a version for one that has files here and is not served. */
+    /** Returns the removed volumes. Kelp masters treat one without a version as present on disk but not served. */
     private List<VolumeShortInformationMessage> removed(NodeSnapshot now) {
         Map<Integer, VolumeInformationMessage> gone = new HashMap<>(announced);
         now.volumes().forEach(volume -> gone.remove(volume.id()));

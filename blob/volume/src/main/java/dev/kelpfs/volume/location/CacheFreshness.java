@@ -3,14 +3,14 @@ package dev.kelpfs.volume.location;
 import java.time.Duration;
 
 /**
- * How a cached location may be used, depending on its age. Replicas move seldom, and a write to a server that lost its
- * replica fails and drops the cache entry. New replicas must be noticed soon, because a write that misses one would
- * leave the replicas different. Pure.
+ * Classifies a cached location by age. Replicas rarely move, and a write to a server that no longer has its replica
+ * fails and invalidates the entry. New replicas must be detected quickly, because a write that misses one would make
+ * the replicas diverge.
  */
 enum CacheFreshness {
     /** Used without a lookup. */
     FRESH,
-    /** Used, while a new lookup runs in the background. */
+    /** Used while a refresh runs in the background. */
     AGEING,
     /** Used only if no master responds. */
     OLD;

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Caches lookups of volumes at the masters. Concurrent lookups of the same volume share one request. If no master
- * responds, old entries are used for up to ten minutes, so that writes go on without a master.
+ * Caches volume location lookups. Concurrent lookups of the same volume share one request. If no master responds, stale
+ * entries are used for up to ten minutes so that writes can continue without a master.
  */
 public final class CachedLocations implements ReplicaLocator {
     private static final Logger LOG = LoggerFactory.getLogger(CachedLocations.class);
@@ -30,12 +30,18 @@ public final class CachedLocations implements ReplicaLocator {
     private final Map<VolumeId, CompletableFuture<LocationResult>> lookups = new ConcurrentHashMap<>();
 
     /**
-     * @param atNanos time of the last lookup, also if it failed
-     * @param sinceNanos time of the last successful lookup
+     * A cached lookup result.
+     *
+     * @param lastAttemptNanos time of the last lookup, successful or not
+     * @param lastSuccessNanos time of the last successful lookup
      */
     private record CacheEntry(LocationResult answer, long atNanos, long sinceNanos) {}
 
-    /** @param threads runs lookups in the background, which may block */
+    /**
+     * Creates a cache.
+     *
+     * @param threads runs background lookups, which may block
+     */
     public CachedLocations(LocationSource source, Ticker ticker, Executor threads) {
         this.source = source;
         this.ticker = ticker;
@@ -74,7 +80,7 @@ public final class CachedLocations implements ReplicaLocator {
     @Override
     public void forget(VolumeId volume) {
         cache.invalidate(volume);
-        // Later callers must not share a lookup that was started before.
+        // Later callers must not join a lookup that started before the invalidation.
         lookups.remove(volume);
     }
 
@@ -107,7 +113,7 @@ public final class CachedLocations implements ReplicaLocator {
         }
     }
 
-    /** Returns the result to use, and caches it unless the entry was dropped meanwhile. */
+    /** Returns the result to use, and caches it unless the entry was invalidated in the meantime. */
     private LocationResult remembered(VolumeId volume, LocationResult answer, CompletableFuture<LocationResult> lookup) {
         long now = ticker.nanos();
         if (!(answer instanceof LocationResult.Unknown(var reason))) {

@@ -2,12 +2,12 @@ package dev.kelpfs.volume.location;
 
 import java.util.List;
 
-/** The result of looking up the location of a volume. */
+/** The result of a volume location lookup. */
 public sealed interface LocationResult {
     /**
-     * These servers have it, maybe including this one.
+     * The volume is on these servers, possibly including this one.
      *
-     * @param holders at least one
+     * @param holders at least one server
      */
     record At(List<ReplicaLocation> holders) implements LocationResult {
         public At {
@@ -16,9 +16,9 @@ public sealed interface LocationResult {
         }
     }
 
-    /** No server has it, according to the master. */
+    /** The master reports that no server has the volume. */
     record Nowhere() implements LocationResult {}
 
-    /** No master responded, or the volume exists and none of its servers is up; the reason is for messages. */
+    /** No master responded, or the volume exists but all its servers are down. The reason is used in messages. */
     record Unknown(String reason) implements LocationResult {}
 }

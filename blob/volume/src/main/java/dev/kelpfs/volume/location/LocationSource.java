@@ -2,7 +2,7 @@ package dev.kelpfs.volume.location;
 
 import dev.kelpfs.core.VolumeId;
 
-/** Looks up the location of a volume; may block. */
+/** Looks up the location of a volume. May block. */
 @FunctionalInterface
 public interface LocationSource {
     LocationResult ask(VolumeId volume);

@@ -21,12 +21,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Looks up the location of a volume at the master that gets this server's heartbeats, then at the other known masters,
- * until one responds or the time limit is reached. Safe for all threads.
+ * Looks up a volume's location on the master that receives this server's heartbeats, then on the other known masters,
+ * until one responds or the timeout expires. Thread-safe.
  *
- * @param current the master at which this server is registered now
- * @param others masters to try after it; only those of the same cluster, because volume ids of other clusters mean
- *     other volumes
+ * @param current the master this server is currently registered with
+ * @param others fallback masters, restricted to the same cluster because volume ids are not unique across clusters
  */
 public record MasterLookups(
         Supplier<Optional<ServerAddress>> current, Supplier<List<ServerAddress>> others, RpcChannels channels, Ticker ticker)
@@ -34,8 +33,8 @@ public record MasterLookups(
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration MASTER_TIMEOUT = Duration.ofSeconds(2);
     /**
-     * Part of the message of a master if the volume does not exist; other messages say why an existing volume cannot be
-     * reached.
+     * Substring of the master's error message for a nonexistent volume. Other messages explain why an existing volume
+     * is unreachable.
      */
 
     @Override

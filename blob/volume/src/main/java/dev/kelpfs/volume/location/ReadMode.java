@@ -2,7 +2,7 @@ package dev.kelpfs.volume.location;
 
 import java.util.Locale;
 
-/** How reads of volumes on other servers are answered. */
+/** How to handle reads of volumes hosted on other servers. */
 public enum ReadMode {
     /** Responds with 404. */
     LOCAL,
@@ -12,7 +12,7 @@ public enum ReadMode {
     REDIRECT;
 
     /**
-     * Reads the value of {@code -readMode}.
+     * Parses the value of {@code -readMode}.
      *
      * @throws IllegalArgumentException if it is not local, proxy or redirect
      */

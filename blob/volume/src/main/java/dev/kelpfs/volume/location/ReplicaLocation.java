@@ -3,13 +3,13 @@ package dev.kelpfs.volume.location;
 import dev.kelpfs.core.ServerAddress;
 
 /**
- * A server that has a replica of a volume.
+ * A server that hosts a replica of a volume.
  *
- * @param address for other servers: admin HTTP port and gRPC port
- * @param publicUrl {@code host:port} for clients
+ * @param address the address used by other servers: admin HTTP port and gRPC port
+ * @param publicUrl the {@code host:port} used by clients
  */
 public record ReplicaLocation(ServerAddress address, String publicUrl, String dataCenter) {
-    /** {@code host:port} that identifies the server. */
+    /** Returns the {@code host:port} that identifies the server. */
     public String url() {
         return address.http();
     }

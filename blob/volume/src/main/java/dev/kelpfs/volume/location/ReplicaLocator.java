@@ -4,9 +4,9 @@ import dev.kelpfs.core.VolumeId;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the servers that have replicas of a volume. Safe for all threads. */
+/** Finds the servers that host replicas of a volume. Thread-safe. */
 public interface ReplicaLocator {
-    /** For a server without masters. */
+    /** The locator for a server without masters. */
     ReplicaLocator WITHOUT_MASTER = new ReplicaLocator() {
         @Override
         public LocationResult locate(VolumeId volume) {
@@ -24,12 +24,15 @@ public interface ReplicaLocator {
         }
     };
 
-    /** Returns the cached location, or asks a master. May block for some seconds: not for event loops. */
+    /**
+     * Returns the cached location, or queries a master. May block for several seconds, so it must not be called on an
+     * event loop.
+     */
     LocationResult locate(VolumeId volume);
 
-    /** Returns the cached servers; never blocks. Empty if {@link #locate} has to be called. */
+    /** Returns the cached servers without blocking, or empty if {@link #locate} must be called. */
     Optional<List<ReplicaLocation>> known(VolumeId volume);
 
-    /** Drops the cached location of a volume, because it was wrong. */
+    /** Invalidates the cached location of a volume after it turned out to be wrong. */
     void forget(VolumeId volume);
 }

@@ -1,7 +1,7 @@
 /**
- * Looks up which servers have a volume: to replicate writes, to redirect or forward reads, and to fetch chunks. Start
+ * Looks up which servers host a volume, in order to replicate writes, redirect or proxy reads, and fetch chunks. Start
  * at {@link dev.kelpfs.volume.location.ReplicaLocator}. {@link dev.kelpfs.volume.location.CachedLocations} caches
- * lookups at the masters, {@link dev.kelpfs.volume.location.CacheFreshness} has the rule for how long.
+ * master lookups, and {@link dev.kelpfs.volume.location.CacheFreshness} defines the expiry policy.
  */
 @NullMarked
 package dev.kelpfs.volume.location;

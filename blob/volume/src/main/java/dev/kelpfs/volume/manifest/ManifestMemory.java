@@ -9,9 +9,9 @@ import java.io.InputStream;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the memory of all chunk manifests, which are kept from reading them until their files are sent. A single
- * manifest may exceed the limit, or it could never be read. Never blocks; if memory is exhausted, reads are refused.
- * Safe for all threads.
+ * Limits the total memory used by chunk manifests, which are held from parsing until their files have been sent. A
+ * single manifest may exceed the limit, since it could never be read otherwise. Never blocks: reads are rejected when
+ * memory is exhausted. Thread-safe.
  */
 public final class ManifestMemory {
     private final long totalBytes;
@@ -21,22 +21,22 @@ public final class ManifestMemory {
         totalBytes = bytes;
     }
 
-    /** A new share for one manifest, which has reserved nothing yet. */
+    /** Returns a new, empty share for one manifest. */
     public Share share() {
         return new Share();
     }
 
-    /** The memory of one manifest; closing frees it. For one thread at a time. */
+    /** The memory reserved for one manifest, released on close. Not thread-safe. */
     public final class Share implements AutoCloseable {
         private long bytes;
 
         private Share() {}
 
         /**
-         * Reads a manifest and reserves its memory. Keep this share open as long as the manifest is used.
+         * Reads a manifest and reserves its memory. Keep this share open while the manifest is in use.
          *
-         * @throws dev.kelpfs.core.manifest.MalformedManifestException if it is not a manifest
-         * @throws HttpException 500 if it is too large, 503 if other manifests use the memory
+         * @throws dev.kelpfs.core.manifest.MalformedManifestException if the input is not a manifest
+         * @throws HttpException 500 if the manifest is too large, 503 if other manifests have exhausted the memory
          */
         public ChunkManifest read(InputStream json) throws IOException {
             try {

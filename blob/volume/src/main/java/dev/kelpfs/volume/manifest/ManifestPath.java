@@ -6,32 +6,36 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The nested manifests that lead to a chunk, from the outermost one. Chunks may be manifests themselves; the path
- * detects loops and limits the depth. It is sent between servers in a request header.
+ * The chain of nested manifests leading to a chunk, outermost first. Chunks may themselves be manifests, so the path is
+ * used to detect cycles and limit the depth. It is passed between servers in a request header.
  */
 public record ManifestPath(List<String> fileIds) {
-    /** Request header with the ids of a path, separated by semicolons, as ids have commas. */
+    /** Request header carrying the path's file ids, separated by semicolons because the ids contain commas. */
     public static final String HEADER = "Kelp-Manifest-Path";
 
-    /** No manifest yet. */
+    /** The empty path. */
     public static final ManifestPath START = new ManifestPath(List.of());
 
-    /** Maximum depth of nested manifests. */
+    /** Maximum manifest nesting depth. */
     private static final int MAX_DEPTH = 8;
 
     public ManifestPath {
         fileIds = List.copyOf(fileIds);
     }
 
-    /** @param header value of {@link #HEADER}; empty for none */
+    /**
+     * Parses a path.
+     *
+     * @param header the value of {@link #HEADER}, or empty if absent
+     */
     public static ManifestPath of(String header) {
         return header.isEmpty() ? START : new ManifestPath(List.of(header.split(";", MAX_DEPTH + 1)));
     }
 
     /**
-     * The path with one more manifest.
+     * Returns this path extended by one manifest.
      *
-     * @throws HttpException 500 if the manifest is on the path already, or they are nested too deeply
+     * @throws HttpException 500 if the manifest is already on the path or the nesting is too deep
      */
     public ManifestPath with(FileId manifest) {
         String id = manifest.toString();
@@ -47,7 +51,7 @@ public record ManifestPath(List<String> fileIds) {
         return new ManifestPath(longer);
     }
 
-    /** Value of {@link #HEADER}. */
+    /** Returns the value for {@link #HEADER}. */
     public String header() {
         return String.join(";", fileIds);
     }

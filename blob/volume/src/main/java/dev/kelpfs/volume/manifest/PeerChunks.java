@@ -29,11 +29,11 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and deletes chunks on other servers, over HTTP like any client. All servers that have a chunk are tried, in
- * random order. Safe for all threads that may block.
+ * Reads and deletes chunks on other servers over HTTP, like a regular client. Tries every server that has the chunk, in
+ * random order. Thread-safe; methods may block.
  *
- * <p>Source: docs/protocol/volume-server.md, Chunk manifests, Deleting a file; unlike in SeaweedFS, requests have
- * tokens if keys are configured, or manifests would not be readable in such a cluster.
+ * <p>Source: docs/protocol/volume-server.md, Chunk manifests, Deleting a file; unlike in SeaweedFS, requests carry
+ * tokens if keys are configured, since manifests would otherwise be unreadable in such a cluster.
  */
 public final class PeerChunks implements AutoCloseable {
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
@@ -45,7 +45,7 @@ public final class PeerChunks implements AutoCloseable {
     private static final int MULTIPLE_CHOICES = 300;
     private static final int NOT_FOUND = 404;
 
-    /** Keys for the tokens that requests to other servers carry. */
+    /** Signing keys for the tokens sent to other servers. */
     public record Keys(TokenKey read, TokenKey write) {}
 
     private final ReplicaLocator locations;
@@ -55,12 +55,14 @@ public final class PeerChunks implements AutoCloseable {
     private final RandomGenerator random;
     private final PeerHttpSettings outgoing;
 
-    /** Created by the first request, because most servers never need it; guarded by this. */
+    /** Created lazily, because most servers never need it. */
     @GuardedBy("this")
     private @Nullable HttpClient client;
 
     /**
-     * @param self {@code host:port} under which masters list this server
+     * Creates a chunk client.
+     *
+     * @param self the {@code host:port} under which masters list this server
      * @param outgoing TLS settings for requests to other servers
      */
     public PeerChunks(
@@ -76,11 +78,11 @@ public final class PeerChunks implements AutoCloseable {
     /**
      * Opens a byte range of a chunk.
      *
-     * @param from first byte
-     * @param count length; the stream may be shorter if the connection breaks
-     * @param whole length of the whole chunk
-     * @param path the nested manifests that lead to the chunk
-     * @throws HttpException 500 if no server has it
+     * @param from offset of the first byte
+     * @param count number of bytes; the stream may be shorter if the connection is lost
+     * @param chunkBytes total length of the chunk
+     * @param path the nested manifests leading to the chunk
+     * @throws HttpException 500 if no server has the chunk
      */
     public InputStream open(FileId chunk, long from, long count, long whole, ManifestPath path)
             throws IOException, InterruptedException {
@@ -106,9 +108,9 @@ public final class PeerChunks implements AutoCloseable {
     }
 
     /**
-     * Deletes chunks with all their replicas, several at a time. Missing chunks are no error.
+     * Deletes chunks and all their replicas, several in parallel. Missing chunks are not an error.
      *
-     * @return why one could not be deleted; empty for success
+     * @return the reason a chunk could not be deleted, or empty on success
      */
     public Optional<String> deleteAll(List<FileId> chunks, ManifestPath path) throws InterruptedException {
         AtomicReference<Optional<String>> failure = new AtomicReference<>(Optional.empty());

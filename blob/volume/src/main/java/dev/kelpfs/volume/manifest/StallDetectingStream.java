@@ -7,8 +7,8 @@ import java.io.InputStream;
 import java.time.Duration;
 
 /**
- * A stream from another server that is closed if a read waits too long: a peer that has failed without closing the
- * connection must not block a thread forever. A virtual thread watches it. For one reading thread.
+ * Wraps a stream from another server and closes it if a read stalls, so that a peer that fails without closing the
+ * connection cannot block a thread forever. A virtual thread acts as the watchdog. Supports a single reader thread.
  */
 final class StallDetectingStream extends FilterInputStream {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -18,7 +18,7 @@ final class StallDetectingStream extends FilterInputStream {
     private final Ticker ticker;
     private final Thread watcher;
 
-    /** When the current read started. */
+    /** Start time of the current read. */
     private volatile long readSince = NOT_READING;
 
     StallDetectingStream(InputStream in, Ticker ticker) {

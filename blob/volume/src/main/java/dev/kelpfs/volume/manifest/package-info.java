@@ -1,8 +1,8 @@
 /**
- * Support for chunked files: {@link dev.kelpfs.volume.manifest.ManifestMemory} limits the memory of manifests,
- * {@link dev.kelpfs.volume.manifest.ManifestPath} detects manifests that contain themselves,
- * {@link dev.kelpfs.volume.manifest.PeerChunks} reads and deletes chunks on other servers. Does not depend on volumes
- * or on requests of clients.
+ * Support for chunked files: {@link dev.kelpfs.volume.manifest.ManifestMemory} limits manifest memory,
+ * {@link dev.kelpfs.volume.manifest.ManifestPath} detects manifest cycles, and
+ * {@link dev.kelpfs.volume.manifest.PeerChunks} reads and deletes chunks on other servers. Has no dependency on volumes
+ * or client requests.
  *
  * <p>Source: docs/protocol/volume-server.md, Chunk manifests, Deleting a file.
  */

@@ -8,7 +8,7 @@ import io.prometheus.metrics.core.metrics.Histogram;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** Counts writes and deletions that are replicated to other servers. Safe for all threads. */
+/** Metrics for writes and deletes replicated to other servers. Thread-safe. */
 public final class ReplicationMetrics {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double[] TARGET_BOUNDS = {1, 2, 3, 4, 5};
@@ -59,12 +59,12 @@ public final class ReplicationMetrics {
         of(seconds, operation).observe(nanos / NANOS_PER_SECOND);
     }
 
-    /** A server responded with an error. */
+    /** Records an error response from a server. */
     public void refused(Operation operation) {
         failures.labelValues(operation.label, "server_error").inc();
     }
 
-    /** A server did not respond. */
+    /** Records that a server did not respond. */
     public void failed(Operation operation, PeerFailure kind) {
         String reason = switch (kind) {
             case REFUSED -> "connection_refused";

@@ -6,14 +6,14 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Metrics of scrubs: when they ended, and how many volumes were damaged. Safe for all threads. */
+/** Scrub metrics: completion times and the number of corrupt volumes. Thread-safe. */
 public final class ScrubMetrics {
     private final PlainCounter broken;
     private final Counter healed;
     private final InstantSource clock;
     private final Map<String, Long> lastEpochSeconds = new ConcurrentHashMap<>();
 
-    /** Registers the metrics; once for each server. */
+    /** Registers the metrics. Call once per server. */
     public ScrubMetrics(VolumeMetrics metrics, InstantSource clock) {
         this.clock = clock;
         broken = metrics.plainCounter("scrub_volume_failures", "corrupt volumes found by scrubs");
@@ -30,7 +30,7 @@ public final class ScrubMetrics {
         healed.inc(records);
     }
 
-    /** A scrub has checked all requested volumes. */
+    /** Records that a scrub has checked all requested volumes. */
     public void ended(String mode) {
         lastEpochSeconds.put(mode, clock.instant().getEpochSecond());
     }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
-/** Gauges of the store, computed whenever the metrics are read. */
+/** Store gauges, computed on every scrape. */
 public final class StoreGauges {
     private StoreGauges() {}
 

@@ -3,7 +3,7 @@ package dev.kelpfs.volume.metrics;
 import dev.kelpfs.serving.PlainCounter;
 import io.prometheus.metrics.core.metrics.Histogram;
 
-/** Counts steps of vacuums. Safe for all threads. */
+/** Metrics for vacuum steps. Thread-safe. */
 public final class VacuumMetrics {
     private static final double NANOS_PER_SECOND = 1e9;
 

@@ -10,7 +10,7 @@ import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.function.Consumer;
 
-/** The metrics of one volume server. Safe for all threads. */
+/** The metrics of one volume server. Thread-safe. */
 public final class VolumeMetrics {
     private static final String PREFIX = "SeaweedFS_volumeServer_";
     private static final double FIRST_BUCKET_SECONDS = 0.0001;
@@ -29,7 +29,7 @@ public final class VolumeMetrics {
     private final ReplicationMetrics replication;
     private final VacuumMetrics vacuums;
 
-    /** Registers all metrics; a registry can have one volume server only. */
+    /** Registers all metrics. A registry can hold only one volume server's metrics. */
     public VolumeMetrics(PrometheusRegistry registry) {
         this.registry = registry;
         requests = new RequestMetrics(registry, PREFIX);
@@ -44,7 +44,7 @@ public final class VolumeMetrics {
         writeFailures = plainCounter("file_write_failures", "failed writes");
     }
 
-    /** The name of the counter gets the suffix {@code _total}, if it lacks it. */
+    /** Registers a counter, appending {@code _total} to its name if missing. */
     Counter counter(String name, String help, String... labels) {
         return Counter.builder().name(PREFIX + name).help(help).withoutExemplars().labelNames(labels).register(registry);
     }
@@ -66,17 +66,17 @@ public final class VolumeMetrics {
                 .classicOnly().classicUpperBounds(upperBounds).withoutExemplars().register(registry);
     }
 
-    /** Registers a gauge that is computed whenever the metrics are read. */
+    /** Registers a gauge that is computed on every scrape. */
     public void gauge(String name, String help, Consumer<GaugeWithCallback.Callback> values, String... labels) {
         GaugeWithCallback.builder().name(PREFIX + name).help(help).labelNames(labels).callback(values).register(registry);
     }
 
-    /** A request was answered with this status, or with 0 if the client disconnected before. */
+    /** Records a finished request. The status is 0 if the client disconnected before the response. */
     public void finished(RequestKind kind, int status, long nanos) {
         requests.completed(kind, status, nanos);
     }
 
-    /** Requests so far that were answered, or whose client disconnected before. */
+    /** Returns the number of finished requests, including those whose client disconnected early. */
     public long finished() {
         return requests.completed();
     }
@@ -85,20 +85,20 @@ public final class VolumeMetrics {
         localWriteSeconds.observe(nanos / NANOS_PER_SECOND);
     }
 
-    /** Time until all other replicas have stored a write. */
+    /** Records the time taken for all other replicas to store a write. */
     public void replicatedWrite(long nanos) {
         copiedWriteSeconds.observe(nanos / NANOS_PER_SECOND);
     }
 
-    /** A write failed on at least one other replica. */
+    /** Records a write that failed on at least one other replica. */
     public void replicationFailed() {
         writeFailures.increment();
         events.labelValues("errorWriteToReplicas").inc();
     }
 
     /**
-     * A read of a volume on another server. The events are {@code readProxyRequest}, {@code readRedirectRequest}, and
-     * their results.
+     * Records a read of a volume on another server. The events are {@code readProxyRequest},
+     * {@code readRedirectRequest} and their outcomes.
      */
     public void remoteRead(String event) {
         events.labelValues(event).inc();

@@ -1,7 +1,6 @@
 /**
- * The metrics of a volume server. Names, labels and buckets are those of SeaweedFS, so that its dashboards work
- * with Kelp. Start at {@link dev.kelpfs.volume.metrics.VolumeMetrics}. Source: docs/protocol/volume-server.md, Metrics
- * of the volume server.
+ * Volume server metrics. Names, labels and buckets match SeaweedFS, so that its dashboards work with Kelp. Start at
+ * {@link dev.kelpfs.volume.metrics.VolumeMetrics}. Source: docs/protocol/volume-server.md, Volume server metrics.
  */
 @NullMarked
 package dev.kelpfs.volume.metrics;

@@ -9,9 +9,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /**
- * Selects values from files with a JSON object on each line. Pure.
+ * Selects values from files that contain one JSON object per line. Free of side effects.
  *
- * <p>Source: docs/protocol/volume-server.md, Reading many files.
+ * <p>Source: docs/protocol/volume-server.md, Bulk reads.
  */
 final class LineQuery {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -20,15 +20,20 @@ final class LineQuery {
     private final QueryRequest.Filter filter;
 
     /**
-     * @param selections members, with dots between the names of nested ones
-     * @param filter a member and a condition for it; an empty name accepts every line
+     * Creates a query.
+     *
+     * @param selections the fields to select, using dot notation for nested fields
+     * @param filter a field and a condition on it; an empty field name matches every line
      */
     LineQuery(List<String> selections, QueryRequest.Filter filter) {
         this.selections = List.copyOf(selections);
         this.filter = filter;
     }
 
-    /** The selected values of all lines that match, as in <code>{name:"a",size:3}</code> for each. Other lines are skipped. */
+    /**
+     * Returns the selected values of every matching line, each formatted like <code>{name:"a",size:3}</code>. Other
+     * lines are skipped.
+     */
     String run(String lines) {
         StringBuilder result = new StringBuilder();
         lines.lines().forEach(line -> {

@@ -34,9 +34,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * Sends all files of volumes, or lines of JSON files that match a condition. Safe for all threads.
+ * Streams all files in a set of volumes, or the lines of JSON files that match a condition. Thread-safe.
  *
- * <p>Source: docs/protocol/volume-server.md, Reading many files.
+ * <p>Source: docs/protocol/volume-server.md, Bulk reads.
  */
 public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
     private static final int MAX_CONCURRENT = 16;
@@ -48,7 +48,9 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
         this.store = store;
     }
 
-    /** In the order of the data file. An unknown volume ends the stream after those before it were sent. */
+    /**
+     * Streams needles in data file order. An unknown volume ends the stream after the preceding volumes have been sent.
+     */
     @Override
     public void readAllNeedles(ReadAllNeedlesRequest request, StreamObserver<ReadAllNeedlesResponse> out) {
         StreamingResponse<ReadAllNeedlesResponse> response = new StreamingResponse<>(out);
@@ -58,7 +60,9 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
         });
     }
 
-    /** One message for each file, with the selected values of all matching lines. Only JSON files can be queried. */
+    /**
+     * Sends one message per file, containing the selected values of all matching lines. Only JSON files can be queried.
+     */
     @Override
     public void query(QueryRequest request, StreamObserver<QueriedStripe> out) {
         StreamingResponse<QueriedStripe> response = new StreamingResponse<>(out);
@@ -69,7 +73,7 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
             LineQuery query = new LineQuery(request.getSelectionsList(), request.getFilter());
             for (String text : request.getFromFileIdsList()) {
                 Optional<ByteString> data = read(text);
-                // As in SeaweedFS, a wrong cookie looks like the end.
+                // As in SeaweedFS, a cookie mismatch ends the stream without an error.
                 if (data.isEmpty()) return response;
                 response.send(QueriedStripe.newBuilder().setRecords(ByteString.copyFromUtf8(query.run(data.get().toStringUtf8()))).build());
             }
@@ -115,7 +119,7 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
                 .build();
     }
 
-    /** @return empty if the cookie is wrong */
+    /** Reads the data of a file, or returns empty on a cookie mismatch. */
     private Optional<ByteString> read(String text) throws StatusException, IOException {
         FileId id;
         try {

@@ -1,4 +1,4 @@
-/** Reads of many files at once over gRPC: {@link dev.kelpfs.volume.query.QueryService}. */
+/** Bulk file reads over gRPC; see {@link dev.kelpfs.volume.query.QueryService}. */
 @NullMarked
 package dev.kelpfs.volume.query;
 

@@ -15,12 +15,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Passes changes of volumes that are not on this server to one that has them. That server handles it as a normal client
- * request: it refuses the change if there are too few replicas, and replicates it. All calls may block. Safe for all
- * threads.
+ * Forwards writes and deletes for non-local volumes to a server that hosts the volume. That server treats the change as
+ * a regular client request: it rejects it if there are too few replicas, and otherwise replicates it. Thread-safe; all
+ * methods may block.
  */
 public final class ForwardedChanges {
-    /** A cached location may be outdated; then a master is asked again. */
+    /** A cached location may be stale, in which case it is looked up again. */
     private static final int LOOKUPS = 2;
 
     private final PeerClient client;
@@ -39,23 +39,23 @@ public final class ForwardedChanges {
         this.requests = requests;
     }
 
-    /** The result of a change; reasons are for log and messages. */
+    /** The outcome of a forwarded change. Reasons are used in logs and error messages. */
     public sealed interface Result {
-        /** A server with the volume has answered, with success or an error. */
+        /** A server that hosts the volume responded, with either success or an error. */
         record Responded(PeerOutcome.Responded response) implements Result {}
 
-        /** The master knows no server with the volume. */
+        /** The master has no location for the volume. */
         record Nowhere(String reason) implements Result {}
 
-        /** No server with the volume has answered, or its location is unknown. */
+        /** No server that hosts the volume responded, or its location is unknown. */
         record Unreachable(String reason) implements Result {}
     }
 
     /**
      * Forwards an upload.
      *
-     * @param query of the client's request, encoded
-     * @param md5 that the client has named; empty for none
+     * @param query the client's URL-encoded query string
+     * @param md5 the MD5 sent by the client, or empty if none
      */
     public Result write(VolumeId volume, ReplicaWrite write, String query, String md5) {
         return send(volume, holder -> requests.forwardedWrite(write, holder, query, md5, requestIds.get().toString()));
@@ -64,7 +64,7 @@ public final class ForwardedChanges {
     /**
      * Forwards a delete.
      *
-     * @param headers names and values in turn
+     * @param headers alternating header names and values
      */
     public Result delete(VolumeId volume, String rawPath, String query, String token, List<String> headers) {
         return send(volume, holder ->
@@ -91,7 +91,7 @@ public final class ForwardedChanges {
                                 reason = holder + " no longer has the volume";
                             }
                             case PeerOutcome.Failed(var kind, var why) -> {
-                                // Another server would only wait for the same replica.
+                                // Another server would just wait for the same replica.
                                 if (kind == PeerFailure.TIMEOUT) return unreachable(volume, why);
                                 reason = why;
                             }

@@ -6,33 +6,33 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
 
 /**
- * Requests that a volume server forwards for a client have the query parameter {@code proxied=true}. They are not
- * forwarded again, which prevents loops between two servers with outdated locations. Pure.
+ * Marks requests that a volume server forwards on behalf of a client with the query parameter {@code proxied=true}.
+ * Such requests are never forwarded again, which prevents loops between two servers with stale locations. Stateless.
  *
  * <p>Source: docs/protocol/volume-server.md, Volumes on other servers.
  */
 public final class ForwardedRequest {
-    /** To be appended to a query. */
+    /** The parameter to append to the query string. */
     public static final String PARAMETER = "proxied=true";
 
     private static final String NAME = "proxied";
-    /** Tells the other server that not only a file is missing here, but its whole volume. */
+    /** Header indicating that the entire volume is missing from this server, not just the file. */
     private static final AsciiString VOLUME = AsciiString.cached("Kelp-Volume");
     private static final AsciiString ABSENT = AsciiString.cached("absent");
 
     private ForwardedRequest() {}
 
-    /** Whether a request was forwarded by another server. */
+    /** Returns whether a request was forwarded by another server. */
     public static boolean is(Request request) {
         return request.parameter(NAME).orElse("").equals("true");
     }
 
-    /** The answer to a forwarded request for a volume that is not on this server. */
+    /** Returns the response to a forwarded request for a volume that is not on this server. */
     public static Response volumeIsAbsent() {
         return Response.of(404).header(VOLUME, ABSENT);
     }
 
-    /** Whether an answer has this meaning. */
+    /** Returns whether a response indicates that the volume is absent. */
     public static boolean isVolumeAbsent(HttpHeaders answer) {
         return ABSENT.contentEquals(answer.get(VOLUME, ""));
     }

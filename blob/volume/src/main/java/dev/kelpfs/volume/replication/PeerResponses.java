@@ -7,7 +7,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** Parses the responses of peers to replicated writes and deletions. Pure. */
+/** Parses peer responses to replicated writes and deletes. Stateless. */
 final class PeerResponses {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MAX_SHOWN = 300;
@@ -17,7 +17,7 @@ final class PeerResponses {
     /**
      * Checks the response to a write.
      *
-     * @return why it was not stored; empty if it was
+     * @return the reason the write was not stored, or empty on success
      */
     static String writeError(PeerOutcome.Responded answer, int checksum) {
         String tag = answer.headers().get("ETag");
@@ -27,12 +27,16 @@ final class PeerResponses {
         }
         if (answer.status() == 204) return "";
         JsonNode json = json(answer);
-        // As in SeaweedFS, a JSON body without an error means success whatever the status.
+        // As in SeaweedFS, a JSON body without an error means success regardless of the status.
         if (json == null || json.has("error") || answer.status() >= 400) return refusal(answer, json);
         return "";
     }
 
-    /** Checks the response to a delete. @return why the file may still exist there; empty if it does not */
+    /**
+     * Checks the response to a delete.
+     *
+     * @return the reason the file may still exist on the peer, or empty on success
+     */
     static String deleteError(PeerOutcome.Responded answer) {
         return switch (answer.status()) {
             case 200, 202, 204, 404 -> "";
@@ -40,7 +44,7 @@ final class PeerResponses {
         };
     }
 
-    /** Body size of the record that a peer deleted. */
+    /** Returns the body size of the record that a peer deleted. */
     static long deletedBytes(PeerOutcome.Responded answer) {
         JsonNode json = answer.status() == 202 ? json(answer) : null;
         return json == null || !json.path("size").isNumber() ? 0 : json.path("size").asLong();

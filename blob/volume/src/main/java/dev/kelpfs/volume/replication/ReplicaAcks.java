@@ -5,10 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Collects the responses of all peers to one write or deletion. Safe for all threads. */
+/** Collects the responses from all peers to one write or delete. Thread-safe. */
 final class ReplicaAcks {
     private final Consumer<ReplicationResult> then;
-    // Guarded by this.
     @GuardedBy("this")
     private final List<String> failures = new ArrayList<>(0);
     @GuardedBy("this")
@@ -16,13 +15,21 @@ final class ReplicaAcks {
     @GuardedBy("this")
     private long deletedBytes;
 
-    /** @param failure empty if the peer has applied the change */
+    /**
+     * The result from one peer.
+     *
+     * @param failure empty if the peer applied the change
+     */
     record Result(String failure, long deletedBytes) {
         /** A successful write. */
         static final Result DONE = new Result("", 0);
     }
 
-    /** @param expected at least 1 */
+    /**
+     * Creates a collector.
+     *
+     * @param expected the number of peers; at least 1
+     */
     ReplicaAcks(int expected, Consumer<ReplicationResult> then) {
         if (expected < 1) throw new IllegalArgumentException("at least one peer is required");
         this.missing = expected;

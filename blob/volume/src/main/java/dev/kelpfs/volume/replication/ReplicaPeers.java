@@ -2,12 +2,12 @@ package dev.kelpfs.volume.replication;
 
 import java.util.List;
 
-/** The servers with the other replicas of a volume. */
+/** The servers that host the other replicas of a volume. */
 public sealed interface ReplicaPeers {
     /**
-     * At least as many as the replication of the volume requires.
+     * There are at least as many peers as the volume's replication requires.
      *
-     * @param urls {@code host:port} of each
+     * @param urls the {@code host:port} of each peer
      */
     record At(List<String> urls) implements ReplicaPeers {
         public At {
@@ -15,6 +15,6 @@ public sealed interface ReplicaPeers {
         }
     }
 
-    /** There are fewer, or they are unknown; nothing may be written then. The reason is for messages. */
+    /** There are too few peers or they are unknown, so writes must be rejected. The reason is used in messages. */
     record Lacking(String reason) implements ReplicaPeers {}
 }

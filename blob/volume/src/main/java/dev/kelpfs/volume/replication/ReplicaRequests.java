@@ -16,15 +16,15 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * Builds the HTTP requests that replicate writes and deletions, as in SeaweedFS: a multipart form with one part for
- * a write, the path for a delete. The data is not copied.
+ * Builds the HTTP requests that replicate writes and deletes in SeaweedFS's format: a single-part multipart form for a
+ * write, and just the path for a delete. The data is not copied.
  */
 final class ReplicaRequests {
-    /** A running server responds to a write in milliseconds, but a disk may stall for some seconds. */
+    /** A live server responds to a write within milliseconds, but a disk may stall for several seconds. */
     static final Duration TIMEOUT = Duration.ofSeconds(10);
-    /** A sync also waits for earlier writes of the disk. */
+    /** A sync also has to wait for earlier writes to the same disk. */
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
-    /** The other server waits for its peers, and perhaps for their syncs. */
+    /** The target server waits for its own peers, and possibly for their syncs. */
     private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(35);
 
     private final RandomGenerator random;
@@ -40,7 +40,11 @@ final class ReplicaRequests {
         return form(copy, peers, target, requestId, List.of(), copy.fsync() ? SYNC_TIMEOUT : TIMEOUT);
     }
 
-    /** The upload of a client for a server that passes it on in its turn. @param query of the client, encoded */
+    /**
+     * Builds the request that forwards a client upload to a server, which then replicates it.
+     *
+     * @param query the client's URL-encoded query string
+     */
     PeerRequest forwardedWrite(ReplicaWrite copy, String peer, String query, String md5, String requestId) {
         List<String> more = md5.isEmpty() ? List.of() : List.of("Content-MD5", md5);
         return form(copy, List.of(peer), forwarded(copy.rawPath(), query), requestId, more, FORWARD_TIMEOUT).getFirst();
@@ -76,7 +80,11 @@ final class ReplicaRequests {
                 .toList();
     }
 
-    /** The delete of a client for a server that passes it on in its turn. @param more names and values of headers in turn */
+    /**
+     * Builds the request that forwards a client delete to a server, which then replicates it.
+     *
+     * @param extraHeaders alternating header names and values
+     */
     PeerRequest forwardedDelete(String rawPath, String peer, String query, String token, List<String> more, String requestId) {
         List<String> headers = new ArrayList<>(more);
         addCommon(headers, token, requestId);
@@ -106,8 +114,8 @@ final class ReplicaRequests {
     }
 
     /**
-     * Writes the name as it is if it can be parsed again; else percent-encoded, which keeps control characters out of
-     * the header.
+     * Appends the name verbatim if it can be parsed back, and otherwise percent-encodes it to keep control characters
+     * out of the header.
      */
     private static void appendFileName(StringBuilder head, String name) {
         boolean plain = name.chars().noneMatch(c -> c < ' ' || c == 0x7f);

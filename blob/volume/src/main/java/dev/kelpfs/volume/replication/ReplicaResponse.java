@@ -5,10 +5,10 @@ import io.netty.buffer.ByteBufUtil;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The response to a {@link ReplicaWriteMessage}: an HTTP status in two bytes, and an error message in UTF-8. Pure.
+ * The response to a {@link ReplicaWriteMessage}: a two-byte HTTP status followed by a UTF-8 error message.
  *
- * @param status 201 if the file was stored, 204 if it was there already; else it was not stored
- * @param reason error message; empty for 201 and 204
+ * @param status 201 if the file was stored, 204 if it already existed; any other status means it was not stored
+ * @param reason the error message; empty for 201 and 204
  */
 public record ReplicaResponse(int status, String reason) {
     private static final int FIRST_FAILURE = 300;
@@ -20,7 +20,11 @@ public record ReplicaResponse(int status, String reason) {
         ByteBufUtil.writeUtf8(out, reason.length() > MAX_CHARS ? reason.substring(0, MAX_CHARS) + "..." : reason);
     }
 
-    /** Decodes a response. @return why the file was not stored; empty if the server has it */
+    /**
+     * Decodes a response.
+     *
+     * @return the reason the file was not stored, or empty on success
+     */
     static String writeError(ByteBuf in) {
         if (in.readableBytes() < Short.BYTES) return "sent a response without a status";
         int status = in.readUnsignedShort();

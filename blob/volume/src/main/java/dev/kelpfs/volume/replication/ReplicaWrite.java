@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A stored file, to be written to the servers with the other replicas.
+ * A locally stored file to be written to the other replicas.
  *
- * @param rawPath path of the file, encoded
- * @param data the bytes as stored here; must not be changed before the result is known
- * @param checksum CRC-32C of the data
- * @param compressed the data is gzip
- * @param manifest the data is a chunk manifest
- * @param pairs user metadata, by name without the prefix of the header
- * @param ttl none for that of the volume
- * @param fsync the peers sync before they respond
- * @param token token for the file; empty for none
+ * @param rawPath the URL-encoded file path
+ * @param data the bytes as stored locally; must not be modified until the result is known
+ * @param checksum the CRC-32C of the data
+ * @param compressed whether the data is gzipped
+ * @param manifest whether the data is a chunk manifest
+ * @param pairs user metadata, keyed by name without the header prefix
+ * @param ttl none to inherit the volume's TTL
+ * @param fsync whether peers must sync before responding
+ * @param token the file's token, or empty if there is none
  */
 public record ReplicaWrite(
         String rawPath, List<ByteBuffer> data, int checksum, boolean compressed, boolean manifest, String name, String mime,

@@ -10,18 +10,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The binary message by which servers of Kelp replicate small writes to each other, instead of a multipart form. Pure.
+ * The binary message that Kelp servers use instead of a multipart form to replicate small writes. Stateless.
  *
- * <p>Numbers are big-endian. A text is its length in bytes as an int, and UTF-8. In this order: path; token; time of change in
- * seconds, a long; time to live as in messages of the master, an int; one byte, 1 if the data is gzip; name; type; count of the
- * pairs, an int, and name and value of each; CRC-32C of the data, an int; the data up to the end.
+ * <p>Numbers are big-endian. A string is an int byte length followed by UTF-8. The fields, in order: path; token;
+ * modification time in seconds (long); TTL as in master messages (int); gzip flag (one byte, 1 if set); name; media
+ * type; pair count (int), then the name and value of each pair; CRC-32C of the data (int); and the data, which runs to
+ * the end of the message.
  */
 public final class ReplicaWriteMessage {
-    /** Name of this format, in the header {@code Upgrade}. A changed format needs a new name. */
+    /** Protocol name used in the {@code Upgrade} header. Any format change requires a new name. */
     public static final String PROTOCOL = "kelp-copies-1";
 
     /**
-     * Larger files are sent as HTTP requests: copying their data into a message would cost more than the additional
+     * Larger files are sent as HTTP requests, because copying their data into a message would cost more than the extra
      * system call.
      */
     private static final int MAX_DATA_BYTES = 32 << 10;
@@ -30,7 +31,7 @@ public final class ReplicaWriteMessage {
 
     private ReplicaWriteMessage() {}
 
-    /** Whether a write can be sent as a message. */
+    /** Returns whether a write can be sent as a message. */
     static boolean canEncode(ReplicaWrite copy) {
         if (copy.fsync() || copy.manifest() || copy.rawPath().indexOf('%') >= 0 || copy.pairs().size() > MAX_PAIRS) return false;
         long bytes = 0;
@@ -54,9 +55,9 @@ public final class ReplicaWriteMessage {
     }
 
     /**
-     * Decodes a message. The data of the result is a view of the buffer.
+     * Decodes a message. The data in the result is a view of the buffer.
      *
-     * @throws IllegalArgumentException if it is malformed
+     * @throws IllegalArgumentException if the message is malformed
      */
     public static ReplicaWrite read(ByteBuf in) {
         try {

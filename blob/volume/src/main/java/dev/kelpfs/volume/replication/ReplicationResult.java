@@ -1,14 +1,14 @@
 package dev.kelpfs.volume.replication;
 
-/** The result of replicating a write or deletion. */
+/** The result of replicating a write or delete. */
 public sealed interface ReplicationResult {
     /**
-     * All servers have applied it.
+     * All servers applied the change.
      *
-     * @param deletedBytes body size of a record that was deleted elsewhere; 0 if there was none
+     * @param deletedBytes body size of a record deleted on another server, or 0 if there was none
      */
     record Everywhere(long deletedBytes) implements ReplicationResult {}
 
-    /** Some servers have not applied it, or did not respond; the reason lists them for messages. */
+    /** Some servers did not apply the change or did not respond. The reason lists them and is used in messages. */
     record Failed(String reason) implements ReplicationResult {}
 }

@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replicates writes and deletions to the servers with the other replicas. They are sent to all of them at the same
- * time; the result is known when each has responded or timed out. A failure is not rolled back: if the client repeats
- * the request, at any of the servers, the replicas become equal. Safe for all threads.
+ * Replicates writes and deletes to the other replicas of a volume. Changes are sent to all peers in parallel, and the
+ * result is known once each has responded or timed out. Failures are not rolled back: the replicas converge when the
+ * client retries on any of the servers. Thread-safe.
  */
 public final class Replicator {
     private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
@@ -41,9 +41,11 @@ public final class Replicator {
     private final Ticker ticker;
 
     /**
-     * @param self {@code host:port} under which masters list this server
-     * @param requestIds ids for requests to peers
-     * @param random safe for all threads
+     * Creates a replicator.
+     *
+     * @param self the {@code host:port} under which masters list this server
+     * @param requestIds supplies ids for requests to peers
+     * @param random must be thread-safe
      */
     public Replicator(
             PeerClient client, ReplicaLocator locations, Supplier<String> self, Supplier<? extends CharSequence> requestIds,
@@ -58,15 +60,15 @@ public final class Replicator {
     }
 
     /**
-     * The peers of a volume on this server, if they are cached and enough. Never blocks.
+     * Returns the peers of a local volume if enough of them are cached. Never blocks.
      *
-     * @param copies number of replicas that the volume must have, including this one
+     * @param replicaCount the required number of replicas, including this one
      */
     public Optional<List<String>> cachedPeers(VolumeId volume, int copies) {
         return locations.known(volume).map(this::others).filter(urls -> urls.size() + 1 >= copies);
     }
 
-    /** The peers of a volume on this server; may block. If too few are cached, a master is asked. */
+    /** Returns the peers of a local volume, querying a master if too few are cached. May block. */
     public ReplicaPeers peers(VolumeId volume, int copies) {
         ReplicaPeers known = locatePeers(volume, copies);
         if (known instanceof ReplicaPeers.At) return known;
@@ -90,14 +92,14 @@ public final class Replicator {
         return new ReplicaPeers.Lacking("replicating operations [" + (urls.size() + 1) + "] is less than volume " + volume + " replication copy count [" + copies + "]; the master lists it on this server" + (urls.isEmpty() ? " only" : " and on " + String.join(", ", urls)) + "; write to another volume, or restore the missing server");
     }
 
-    /** For changes of volumes that are not on this server. */
+    /** Returns the forwarder for changes to non-local volumes. */
     public ForwardedChanges forwarded() {
         return new ForwardedChanges(client, locations, self, requestIds, requests);
     }
 
     private List<String> others(List<ReplicaLocation> holders) {
         String own = self.get();
-        // Called for every write; a loop is much faster than a stream.
+        // Runs on every write; a loop is much faster than a stream.
         List<String> urls = new ArrayList<>(holders.size());
         for (ReplicaLocation holder : holders) {
             if (!holder.url().equals(own) && !urls.contains(holder.url())) urls.add(holder.url());
@@ -106,10 +108,10 @@ public final class Replicator {
     }
 
     /**
-     * Replicates a write. If called on an event loop, the requests are sent on the same loop.
+     * Replicates a write. When called on an event loop, the requests are sent on that loop.
      *
-     * @param then called once, on an event loop or this thread; must not block. The data is not used any more after
-     *     that
+     * @param callback called once, on an event loop or this thread, and must not block; the data is no longer accessed
+     *     afterwards
      */
     public void write(VolumeId volume, ReplicaWrite copy, List<String> peers, Consumer<ReplicationResult> then) {
         ReplicaAcks acks = begin(volume, Operation.WRITE, peers.size(), then);
@@ -130,7 +132,7 @@ public final class Replicator {
                 answer -> PeerResponses.writeError(answer, copy.checksum()), acks);
     }
 
-    /** Handles the response of a peer to a write that was sent as a message. */
+    /** Handles a peer's response to a write that was sent as a message. */
     private final class MessageResponse implements PeerResponseCallback {
         private final String peer;
         private final ReplicaWrite copy;
@@ -152,7 +154,7 @@ public final class Replicator {
         @Override
         public void failed(PeerFailure kind, String reason) {
             if (kind == PeerFailure.BROKEN) {
-                // Storing the same data twice does no harm, and a new connection may work.
+                // The write is idempotent, and a new connection may succeed.
                 writeByForm(copy, List.of(peer), acks);
                 return;
             }
@@ -161,7 +163,7 @@ public final class Replicator {
         }
     }
 
-    /** Replicates a deletion and waits for the result; for virtual threads. */
+    /** Replicates a delete and waits for the result. Call from a virtual thread. */
     public ReplicationResult delete(VolumeId volume, String rawPath, String token, List<String> peers) {
         CompletableFuture<ReplicationResult> outcome = new CompletableFuture<>();
         ReplicaAcks acks = begin(volume, Operation.DELETE, peers.size(), outcome::complete);

@@ -24,12 +24,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads all records of all plain volumes about once a week, slowly, and has damaged ones restored. Its thread owns all fields.
+ * Reads every record of every regular volume about once a week at a throttled rate, and triggers repair of corrupt
+ * records. All fields are confined to the scrub thread.
  */
 public final class BackgroundScrub implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundScrub.class);
     private static final String MODE = "BACKGROUND";
-    /** Between two checks for a volume that is due, and after the start of the server. */
+    /** Interval between checks for volumes that are due, and the initial delay after startup. */
     private static final Duration PERIOD = Duration.ofMinutes(10);
     private static final Duration BETWEEN_SCRUBS = Duration.ofDays(7);
 
@@ -43,7 +44,11 @@ public final class BackgroundScrub implements AutoCloseable {
     private final Map<VolumeId, Long> scrubbedNanos = new HashMap<>();
     private final PeriodicTask task;
 
-    /** @param bytesPerSecond read rate; 0 for no background scrub */
+    /**
+     * Creates a background scrub.
+     *
+     * @param bytesPerSecond the read rate; 0 disables background scrubbing
+     */
     public BackgroundScrub(
             Store store, RecordHealing healing, ScrubMetrics metrics, long bytesPerSecond, Ticker ticker, RandomGenerator random) {
         this.store = store;
@@ -66,7 +71,7 @@ public final class BackgroundScrub implements AutoCloseable {
         for (Optional<Volume> next = next(); next.isPresent() && !task.isClosed(); next = next()) scrub(next.get());
     }
 
-    /** The volume whose last scrub was longest ago, if that is long enough. */
+    /** Returns the least recently scrubbed volume, if it is due. */
     private Optional<Volume> next() {
         List<Volume> volumes = new ArrayList<>(store.volumes());
         scrubbedNanos.keySet().retainAll(volumes.stream().map(Volume::id).toList());
@@ -74,7 +79,7 @@ public final class BackgroundScrub implements AutoCloseable {
             Long last = scrubbedNanos.get(volume.id());
             return last != null && ticker.since(last).compareTo(BETWEEN_SCRUBS) < 0;
         });
-        // In another order after each start, so that frequent restarts do not leave some out for ever.
+        // Shuffle so that frequent restarts cannot starve some volumes.
         Collections.shuffle(volumes, random);
         return volumes.stream().min(Comparator.comparing((Volume volume) -> scrubbedNanos.containsKey(volume.id()))
                 .thenComparingLong(volume -> -ticker.since(scrubbedNanos.getOrDefault(volume.id(), ticker.nanos())).toNanos()));

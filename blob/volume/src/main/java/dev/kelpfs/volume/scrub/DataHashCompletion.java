@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the checksums of the files in replicated volumes after a start, slowly, so that the master can compare their copies by data. Later
- * changes keep the hashes up to date.
+ * Reads the file checksums of replicated volumes after startup at a throttled rate, so that the master can compare
+ * replicas by content. Later writes update the hashes incrementally.
  */
 public final class DataHashCompletion implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataHashCompletion.class);
@@ -26,7 +26,11 @@ public final class DataHashCompletion implements AutoCloseable {
     private final boolean enabled;
     private final PeriodicTask task;
 
-    /** @param bytesPerSecond read rate; 0 to read none */
+    /**
+     * Creates the task.
+     *
+     * @param bytesPerSecond the read rate; 0 disables the scan
+     */
     public DataHashCompletion(Store store, long bytesPerSecond, Ticker ticker) {
         this.store = store;
         this.enabled = bytesPerSecond > 0;
@@ -54,7 +58,7 @@ public final class DataHashCompletion implements AutoCloseable {
         try {
             DataHashScan.complete(volume, rate);
         } catch (IOException | RuntimeException unreadable) {
-            // The scrub reports damage. The next round tries again.
+            // Corruption is reported by the scrub. The next round retries.
             LOG.debug("checksum scan of {} is incomplete: {}", volume, unreadable.getMessage());
         }
     }

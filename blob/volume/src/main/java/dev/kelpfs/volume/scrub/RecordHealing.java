@@ -44,12 +44,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces damaged records by those of other copies of the volume. A record is stored only if its checksum is right, it has the length that
- * the index expects, and the file was not changed or deleted meanwhile. Safe for all threads.
+ * Repairs corrupt records from other replicas of the volume. A record is stored only if its checksum is valid, its
+ * length matches the index, and the file was not modified or deleted in the meantime. Thread-safe.
  */
 public final class RecordHealing implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RecordHealing.class);
-    /** More are found again by the next read or scrub. */
+    /** Maximum queue length. Dropped records are rediscovered by the next read or scrub. */
     private static final int MAX_WAITING = 1_000;
     private static final int CALL_MINUTES = 5;
 
@@ -63,7 +63,11 @@ public final class RecordHealing implements AutoCloseable {
 
     private record Damaged(VolumeId volume, long keyBits) {}
 
-    /** @param self {@code host:port} of this server, as the master knows it */
+    /**
+     * Creates a healer.
+     *
+     * @param self this server's {@code host:port} as registered with the master
+     */
     public RecordHealing(Store store, ReplicaLocator locations, Supplier<String> self, RpcChannels channels, ScrubMetrics metrics) {
         this.store = store;
         this.locations = locations;
@@ -72,13 +76,13 @@ public final class RecordHealing implements AutoCloseable {
         this.metrics = metrics;
     }
 
-    /** Begins to work on {@link #request}. */
+    /** Starts processing the repairs queued by {@link #request}. */
     public RecordHealing start() {
         worker.start();
         return this;
     }
 
-    /** Has a record restored that a read has found damaged. Never blocks. */
+    /** Queues the repair of a record that a read found to be corrupt. Never blocks. */
     public void request(VolumeId volume, NeedleKey key) {
         if (!waiting.offer(new Damaged(volume, key.bits()))) LOG.debug("repair queue is full; dropping corrupt record {},{}", volume, key);
     }
@@ -98,10 +102,10 @@ public final class RecordHealing implements AutoCloseable {
     }
 
     /**
-     * Restores records from other copies. Blocks.
+     * Repairs records from other replicas. Blocks.
      *
-     * @param keys of damaged records
-     * @return how many are intact now, or were deleted meanwhile
+     * @param keys the keys of the corrupt records
+     * @return the number of records that are now intact or were deleted in the meantime
      */
     public int heal(Volume volume, Collection<Long> keys) {
         if (keys.isEmpty() || !(locations.locate(volume.id()) instanceof LocationResult.At(var holders))) return 0;
@@ -124,7 +128,11 @@ public final class RecordHealing implements AutoCloseable {
         return healed;
     }
 
-    /** @param left keys; those that are restored are removed */
+    /**
+     * Repairs records from one replica.
+     *
+     * @param remaining the keys to repair; repaired keys are removed
+     */
     private void healFrom(ServerAddress holder, Volume volume, Set<Long> left) throws IOException {
         VolumeServerBlockingStub stub = VolumeServerGrpc.newBlockingStub(channels.to(holder));
         Path source = Path.of(holder.http());
@@ -143,7 +151,11 @@ public final class RecordHealing implements AutoCloseable {
         }
     }
 
-    /** Finds the records of some keys in the index of another copy. @return entries of live files, by key */
+    /**
+     * Looks up the given keys in another replica's index.
+     *
+     * @return the index entries of live files, by key
+     */
     private static Map<Long, Long> find(VolumeServerBlockingStub stub, Volume volume, Set<Long> keys) {
         ReadVolumeFileStatusResponse status = stub.withDeadlineAfter(CALL_MINUTES, TimeUnit.MINUTES)
                 .readVolumeFileStatus(ReadVolumeFileStatusRequest.newBuilder().setVolumeId(volume.id().bits()).build());

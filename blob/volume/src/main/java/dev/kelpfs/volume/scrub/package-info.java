@@ -1,6 +1,7 @@
 /**
- * Finds damaged records of plain volumes and replaces them by those of other copies. {@link dev.kelpfs.volume.scrub.BackgroundScrub} reads
- * all volumes from time to time, {@link dev.kelpfs.volume.scrub.RecordHealing} restores what it, a read or an administrator has found.
+ * Detects corrupt records in regular volumes and repairs them from other replicas.
+ * {@link dev.kelpfs.volume.scrub.BackgroundScrub} periodically reads all volumes, and
+ * {@link dev.kelpfs.volume.scrub.RecordHealing} repairs corruption found by the scrub, a read or an operator.
  */
 @NullMarked
 package dev.kelpfs.volume.scrub;

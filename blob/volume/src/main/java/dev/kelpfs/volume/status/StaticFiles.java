@@ -6,7 +6,7 @@ import dev.kelpfs.serving.ResourceFile;
 import io.netty.handler.codec.http.HttpMethod;
 
 /**
- * Serves the icons that are part of the program. Their responses do not have the common headers.
+ * Serves the bundled icons. These responses omit the common headers.
  *
  * <p>Source: docs/protocol/volume-server.md, HTTP routes, Common headers.
  */
@@ -17,7 +17,7 @@ public final class StaticFiles {
 
     private StaticFiles() {}
 
-    /** Whether a path belongs to these files. */
+    /** Returns whether a path refers to one of these files. */
     public static boolean serves(String path) {
         return path.equals(ICON) || path.startsWith(FOLDER);
     }

@@ -9,14 +9,18 @@ import dev.kelpfs.storage.StoreReport;
 import dev.kelpfs.storage.VolumeReport;
 
 /**
- * Builds the response of {@code /status}. Pure.
+ * Builds the {@code /status} response. Stateless.
  *
  * <p>Source: docs/protocol/volume-server.md, Status.
  */
 final class StatusJson {
     private StatusJson() {}
 
-    /** @param refusal why a leader of another cluster is refused; if empty, the member is left out, as in SeaweedFS */
+    /**
+     * Renders the status as JSON.
+     *
+     * @param rejection why another cluster's leader is rejected; if empty, the field is omitted to match SeaweedFS
+     */
     static String of(StoreReport store, String refusal) {
         return new JsonObject()
                 .put("Version", KelpVersion.full())

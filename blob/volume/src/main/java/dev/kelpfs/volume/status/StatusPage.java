@@ -7,13 +7,15 @@ import dev.kelpfs.storage.DirectoryReport;
 import dev.kelpfs.storage.StoreReport;
 import dev.kelpfs.storage.VolumeReport;
 
-/** The status page of a volume server, in HTML. */
+/** The HTML status page of a volume server. */
 final class StatusPage {
     private StatusPage() {}
 
     /**
-     * @param master the master at which this server is registered; empty if there is none
-     * @param refusal why a leader of another cluster is refused; empty if there is none
+     * Renders the page.
+     *
+     * @param master the master this server is registered with, or empty if none
+     * @param rejection why another cluster's leader is rejected, or empty if none is
      */
     static Response of(StoreReport store, String master, String refusal) {
         HtmlPage page = new HtmlPage("Kelp volume server")

@@ -12,12 +12,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * The routes for status and health checks. Health does not depend on the master: a server without one is healthy, one
- * that is stopping or has deregistered is not.
+ * Status and health check routes. Health does not depend on the master: a server without one is healthy, while one that
+ * is stopping or has deregistered is not.
  *
- * @param refusal why a leader of another cluster is refused; empty if there is none
+ * @param rejection why another cluster's leader is rejected, or empty if none is
  * @param page whether the status page is enabled
- * @param hidden handles its path otherwise
+ * @param hidden handles the page's path when the page is disabled
  */
 public record StatusRoutes(
         Store store, Supplier<Optional<ServerAddress>> master, Supplier<String> refusal, BooleanSupplier leaving, BooleanSupplier page,
@@ -27,7 +27,7 @@ public record StatusRoutes(
     private static final String READINESS = "/readyz";
     private static final String PAGE = "/ui/index.html";
 
-    /** The paths of these routes. */
+    /** Returns the paths of these routes. */
     public static Set<String> paths() {
         return Set.of(STATUS, HEALTH, READINESS, PAGE);
     }

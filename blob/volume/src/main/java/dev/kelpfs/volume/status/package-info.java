@@ -1,6 +1,6 @@
 /**
- * The status of a volume server as JSON and as HTML page, and its health checks. Start at
- * {@link dev.kelpfs.volume.status.StatusRoutes}. Reads only. Source: docs/protocol/volume-server.md, Status.
+ * Read-only volume server status, as JSON and as an HTML page, plus health checks. Start at
+ * {@link dev.kelpfs.volume.status.StatusRoutes}. Source: docs/protocol/volume-server.md, Status.
  */
 @NullMarked
 package dev.kelpfs.volume.status;

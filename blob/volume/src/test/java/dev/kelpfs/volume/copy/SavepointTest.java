@@ -36,7 +36,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The copies of two volumes: files are deleted from one, the other is replaced. A crash comes at every call that changes something. */
+/**
+ * Tests a backup of two volumes, where files are deleted from one and the other is replaced. Injects a crash at every
+ * mutating disk call.
+ */
 class SavepointTest {
     private static final Path COPIES = Path.of("/copies");
     private static final Path MADE = Path.of("/made");
@@ -70,7 +73,7 @@ class SavepointTest {
         return disk;
     }
 
-    /** Something that is done with the copies. */
+    /** An operation on the backup. */
     private interface Work {
         void run(VolumeBackup backup) throws IOException;
     }
@@ -95,7 +98,7 @@ class SavepointTest {
         backup.setSavepoint(LABEL);
         backup.delete(CHANGED, new long[] {1});
         backup.take(new VolumeFiles(new VolumeName(CollectionName.DEFAULT, REPLACED), MADE, MADE));
-        // Others follow in the next run.
+        // The next run makes further changes.
         backup.setSavepoint(LABEL);
         backup.delete(REPLACED, new long[] {3});
     }
@@ -114,7 +117,7 @@ class SavepointTest {
         assertThat(left.exists(COPIES.resolve(Savepoint.DIRECTORY))).as(when).isFalse();
     }
 
-    /** Makes the same disk each time. */
+    /** Creates an identical disk on each call. */
     private interface Disks {
         MemoryDisk next() throws IOException;
     }

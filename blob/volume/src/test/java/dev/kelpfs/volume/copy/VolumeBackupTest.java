@@ -24,7 +24,7 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A copy of a volume in a directory without a server. */
+/** Tests backing up a volume to a directory that no server is using. */
 @ExtendWith(TestDirectories.class)
 class VolumeBackupTest {
     private static final VolumeId VOLUME = new VolumeId(3);
@@ -70,7 +70,7 @@ class VolumeBackupTest {
         }
     }
 
-    /** Files that are uploaded at the same time reach the replicas in different orders. */
+    /** Concurrent uploads reach the replicas in different orders. */
     @Test
     void theCopyOfAReplicaWithAnotherOrderIsReplaced(TestDirectory directory) throws Exception {
         Path copies = Files.createDirectory(directory.resolve("copies"));
@@ -106,7 +106,7 @@ class VolumeBackupTest {
         }
     }
 
-    /** Something that is done with the copies. */
+    /** An operation on the backup. */
     private interface Work<T> {
         T run(VolumeBackup backup) throws IOException;
     }
@@ -128,7 +128,7 @@ class VolumeBackupTest {
         }
     }
 
-    /** Starts a server on the copies; file 1 is deleted. */
+    /** Starts a server on the backup and checks that it serves the given files and that file 1 is deleted. */
     private static void serves(Path copies, int from, int to) throws Exception {
         try (RunningServer restored = RunningServer.start(copies)) {
             assertThat(restored.get(path(1)).statusCode()).isEqualTo(404);

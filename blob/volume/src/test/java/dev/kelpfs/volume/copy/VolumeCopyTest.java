@@ -54,13 +54,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A volume travels from one server to another, over real sockets. */
+/** Tests copying a volume between two servers over real sockets. */
 @ExtendWith(TestDirectories.class)
 class VolumeCopyTest {
     private static final int ANY_REVISION = -1;
     private static final String KEPT = "/3,01637037d6";
     private static final String GONE = "/3,02637037d6";
-    /** What the servers have they have alone: nobody passes it on. */
+    /** Marks a request as a replica write, so that the server applies it locally without replicating it. */
     private static final String REPLICATE = "?type=replicate";
     private static final byte[] SMALL = "hello".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] LARGE = new Seed(5).bytes(3 << 20);
@@ -124,7 +124,7 @@ class VolumeCopyTest {
         put(target, "/3,04637037d6", SMALL);
     }
 
-    /** It would be a copy like any other, without the files that were stored since it was begun. */
+    /** Otherwise it would look like a normal replica but lack the files written since the copy started. */
     @Test
     void aCopyThatIsCancelledAtItsEndIsNotServed(TestDirectory directory) throws Exception {
         StoreEnvironment environment =
@@ -229,7 +229,7 @@ class VolumeCopyTest {
         assertThat(source.get(KEPT).statusCode()).as("the volume is unchanged").isEqualTo(200);
     }
 
-    /** As a client does that has decoded a volume from its shards itself. */
+    /** Mimics a client that has decoded a volume from its shards on the client side. */
     @Test
     void aVolumeThatIsSentFileByFileIsServedOnceItIsComplete() throws Exception {
         VolumeEcShardsToVolumeRequest complete =
@@ -248,7 +248,7 @@ class VolumeCopyTest {
         assertThat(digest(target)).isEqualTo(digest(source));
     }
 
-    /** The calls of SeaweedFS's volume.move, and what it expects of the answers. */
+    /** Replays the calls of SeaweedFS's volume.move and checks the responses that it expects. */
     @Test
     void theShellOfTheReferenceMovesAVolume() throws Exception {
         VolumeStatusRequest question = VolumeStatusRequest.newBuilder().setVolumeId(3).build();

@@ -45,7 +45,7 @@ class WrittenFileCheckTest {
         }
     }
 
-    /** Fails at the first sync only, as Linux does: the pages that were lost count as clean afterwards. */
+    /** Fails only the first sync, like Linux, which marks the lost pages clean afterwards. */
     private static final class FileWithFailingSync extends ForwardingFile {
         private boolean failed;
 

@@ -51,7 +51,10 @@ class EcDeletionsTest {
     private static final ServerAddress SELF = ServerAddress.of("10.0.0.1", 8080);
     private static final long KEY = 1;
 
-    /** A server that joins before the lookup is sent the deletion, and one that joins after it finds the deletion in the journal. */
+    /**
+     * A server that joins before the lookup is sent the deletion; one that joins after it finds the deletion in the
+     * journal.
+     */
     @Test
     void holdersAreLookedUpAfterTheDeletionIsInTheJournal() throws Exception {
         try (EcStore store = storeWithOneFile(); RpcChannels channels = new RpcChannels(EcDeletionsTest::noOtherServer)) {
@@ -69,7 +72,10 @@ class EcDeletionsTest {
         }
     }
 
-    /** The masters list a server for a while after its death. The other one only has to respond here; it needs no shards for that. */
+    /**
+     * Masters keep listing a server for a while after it dies. The live server only has to respond here, so it needs no
+     * shards.
+     */
     @Test
     void aHolderThatRefusesConnectionsDoesNotEndTheCallsToOthers(TestDirectory directory) throws Exception {
         try (EcStore store = storeWithOneFile(); PortPair unused = PortPair.reserve();

@@ -19,7 +19,7 @@ class ShardLocationsTest {
     private static final VolumeId VOLUME = new VolumeId(7);
 
     private final AtomicLong nowNanos = new AtomicLong();
-    /** Lookups that the master answers; the others wait. */
+    /** Permits for lookups that the master responds to. All other lookups block. */
     private final Semaphore answered = new Semaphore(1);
     private final AtomicInteger asked = new AtomicInteger();
     private final ShardLocations locations = new ShardLocations(_ -> {
@@ -28,7 +28,7 @@ class ShardLocationsTest {
         return Optional.of(on(asked.get()));
     }, nowNanos::get);
 
-    /** Shard 0 on a server whose port is the number of the lookup. */
+    /** Returns locations with shard 0 on a server whose port is the lookup's sequence number. */
     private static Map<Integer, List<ServerAddress>> on(int port) {
         return Map.of(0, List.of(ServerAddress.of("10.0.0.1", port)));
     }
@@ -56,7 +56,7 @@ class ShardLocationsTest {
         Await.until("the new location is known after a failed read", Await.LONGEST, () -> locations.holders(VOLUME).equals(on(4)));
     }
 
-    /** Servers look shards up when they start, and another server may be starting then. */
+    /** Servers look up shards at startup, when another server may still be starting. */
     @Test
     void aFailedReadDoesNotGetTheSameHoldersAgain() throws Exception {
         answered.release(2);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Answers of a server whose only route fails with the status in the path. */
+/** Tests the error responses of a server whose only route fails with the status code given in the path. */
 class FileErrorsTest {
     private final HttpRuntime runtime = HttpRuntime.start(1, InstantSource.system(), Ticker.system());
     private final HttpClient client = HttpClient.newHttpClient();

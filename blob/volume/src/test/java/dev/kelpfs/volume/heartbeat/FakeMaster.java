@@ -35,7 +35,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A master that records the beats it gets and answers them as a test says. */
+/** A fake master that records heartbeats and responds as scripted by the test. */
 public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements AutoCloseable {
     private static final long TIMEOUT_SECONDS = 60;
 
@@ -47,7 +47,10 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
     private final RpcServer server;
     private volatile List<String> holders = List.of();
     private final List<StreamObserver<LeaderView>> watchers = new CopyOnWriteArrayList<>();
-    /** What it says as a master of Kelp; one of SeaweedFS says nothing. */
+    /**
+     * The leader view that this master publishes when acting as a Kelp master. Null when acting as a SeaweedFS master,
+     * which has none.
+     */
     private volatile @Nullable LeaderView view;
 
     private FakeMaster(RpcRuntime runtime, int port, Function<Heartbeat, List<HeartbeatResponse>> answers) throws IOException {
@@ -56,20 +59,28 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
         server = RpcServer.start(runtime, RpcServerOptions.on(List.of(address)), List.of(this, new Masters()), () -> "id");
     }
 
-    /** @param port 0 for any free one */
+    /**
+     * Starts a fake master.
+     *
+     * @param port the gRPC port, or 0 for an ephemeral one
+     */
     public static FakeMaster start(RpcRuntime runtime, int port, Function<Heartbeat, List<HeartbeatResponse>> answers)
             throws IOException {
         return new FakeMaster(runtime, port, answers);
     }
 
-    /** Takes everybody, with this size limit. */
+    /** Returns a responder that accepts every server and reports the given volume size limit. */
     public static Function<Heartbeat, List<HeartbeatResponse>> accepting(long volumeSizeLimit) {
         HeartbeatResponse answer = HeartbeatResponse.newBuilder()
                 .setVolumeSizeLimit(volumeSizeLimit).setVolumeDigestSupported(true).build();
         return beat -> beat.getIp().isEmpty() || !beat.hasVolumeDigest() ? List.of() : List.of(answer);
     }
 
-    /** From now on it is a master of Kelp that says so. @return this */
+    /**
+     * Switches to acting as a Kelp master and publishes the given leader view.
+     *
+     * @return this
+     */
     public FakeMaster says(String cluster, ServerAddress leader, ServerAddress self) {
         view = LeaderView.newBuilder().setClusterId(cluster).setTerm(1).setLeader(leader.withBothPorts())
                 .setSelf(self.withBothPorts()).addMembers(self.withBothPorts()).build();
@@ -77,12 +88,12 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
         return this;
     }
 
-    /** Says it again to all that watch. */
+    /** Publishes the current leader view to all watchers again. */
     public void tell() {
         watchers.forEach(watcher -> watcher.onNext(view));
     }
 
-    /** How many beats came that nobody has looked at. */
+    /** Returns the number of heartbeats that the test has not consumed yet. */
     public int unreadHeartbeats() {
         return beats.size();
     }
@@ -100,7 +111,7 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
         }
     }
 
-    /** Its HTTP port is made up: only the gRPC port is there. */
+    /** Returns this master's address. The HTTP port is fake; only the gRPC port is bound. */
     public ServerAddress address() {
         return new ServerAddress("127.0.0.1", 1 + server.port() % 60_000, server.port());
     }
@@ -109,26 +120,26 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
         return server.port();
     }
 
-    /** The next beat, waited for. */
+    /** Waits for the next heartbeat and returns it. */
     public Heartbeat next() throws InterruptedException {
         Heartbeat beat = beats.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (beat == null) throw new AssertionError("no heartbeat within " + TIMEOUT_SECONDS + " s");
         return beat;
     }
 
-    /** The next beat that is awaited; regular ones come in between, whenever they are due. */
+    /** Waits for the next matching heartbeat, skipping any periodic ones that arrive in between. */
     public Heartbeat next(String what, Predicate<Heartbeat> wanted) throws InterruptedException {
         return Await.value(what, Await.LONGEST, () -> Optional.of(next()).filter(wanted));
     }
 
-    /** How the next stream ended. */
+    /** Waits for the next stream to end and returns how it ended. */
     public String nextEnd() throws InterruptedException {
         String end = ends.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (end == null) throw new AssertionError("no stream ended within " + TIMEOUT_SECONDS + " s");
         return end;
     }
 
-    /** Sends an answer of its own accord. */
+    /** Sends an unsolicited response. */
     public void say(HeartbeatResponse answer) {
         stream.get().onNext(answer);
     }
@@ -157,7 +168,7 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
         };
     }
 
-    /** Every volume is on these servers. */
+    /** Makes every volume lookup return these servers. */
     public void everythingIsOn(String... urls) {
         holders = List.of(urls);
     }
@@ -171,7 +182,7 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
         out.onCompleted();
     }
 
-    /** What the next call said that marks a volume, waited for. */
+    /** Waits for the next VolumeMarkReadonly request and returns it. */
     public VolumeMarkReadonlyRequest nextMark() throws InterruptedException {
         VolumeMarkReadonlyRequest mark = marks.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (mark == null) throw new AssertionError("no VolumeMarkReadonly request within " + TIMEOUT_SECONDS + " s");
@@ -191,7 +202,7 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
         out.onCompleted();
     }
 
-    /** Dies: cuts the stream and stops listening. */
+    /** Simulates a crash: aborts the stream and stops listening. */
     @Override
     public void close() {
         StreamObserver<HeartbeatResponse> open = stream.getAndSet(null);

@@ -120,7 +120,7 @@ class HeartbeatLoopTest {
         }
     }
 
-    /** Right after the death of a leader the others have enough to do, and say by themselves who is next. */
+    /** Right after a leader dies, the other masters are busy, and they announce the new leader without being polled. */
     @Test
     void duringAnElectionTheLoopWaitsForTheNewLeader() throws Exception {
         FakeMaster dying = FakeMaster.start(runtime, 0, FakeMaster.accepting(1000));

@@ -85,14 +85,14 @@ class LeaderWatcherTest {
             StreamObserver<LeaderView> stream = watcher.get(60, TimeUnit.SECONDS);
             stream.onNext(view("c", 4, SECOND));
             assertThat(leaders.poll(60, TimeUnit.SECONDS)).isEqualTo(SECOND);
-            // A leader of an earlier term woke up, and one of another cluster speaks up: neither is followed.
+            // Neither a stale leader from an earlier term nor the leader of another cluster is followed.
             stream.onNext(view("c", 3, THIRD));
             stream.onNext(view("other", 9, THIRD));
             stream.onNext(view("c", 5, first));
             assertThat(leaders.poll(60, TimeUnit.SECONDS)).isEqualTo(first);
             Await.until("members are known", LIMIT, () -> watches.masters().containsAll(List.of(first, SECOND, THIRD)));
         }
-        // Started again with one that is dead, it still knows the others.
+        // After a restart with only a dead master configured, the watcher still knows the other masters.
         ServerAddress dead = ServerAddress.parse("127.0.0.1:9.12009");
         try (LeaderWatcher watches = new LeaderWatcher(List.of(dead), new KnownMasters(disk, DATA), channels, Ticker.system(), listener)) {
             assertThat(watches.masters().getFirst()).isEqualTo(dead);

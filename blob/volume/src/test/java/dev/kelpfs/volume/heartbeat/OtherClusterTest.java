@@ -20,7 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A volume server of cluster a meets masters of cluster b. Time stands still but for what a test adds. */
+/**
+ * Tests a volume server in cluster a that encounters masters from cluster b. Time advances only when a test advances
+ * it.
+ */
 class OtherClusterTest {
     private static final Path DATA = Path.of("/data");
     private static final NodeIdentity NODE = new NodeIdentity("127.0.0.1", 8080, 18080, "127.0.0.1:8080", "n", "dc", "r");
@@ -30,7 +33,7 @@ class OtherClusterTest {
     private final RpcChannels channels = new RpcChannels(runtime);
     private final MemoryDisk disk = new MemoryDisk();
     private final AtomicLong nanos = new AtomicLong();
-    /** Of master a, for which others wait while it is away. */
+    /** Reserves the ports of master a while it is down. */
     private final PortPair ports = PortPair.reserve();
     private KnownMasters known;
     private FakeMaster a;
@@ -87,7 +90,7 @@ class OtherClusterTest {
         assertThat(loop.refusal()).contains(words);
     }
 
-    /** Has the server belong to cluster a. */
+    /** Joins the server to cluster a. */
     private void joinA() throws InterruptedException {
         try (HeartbeatLoop loop = start(a.address())) {
             awaitMaster(loop, a);
@@ -104,14 +107,15 @@ class OtherClusterTest {
             assertThat(loop.ownMasters()).extracting(ServerAddress::http).containsExactly(a.address().http());
             a.close();
             Await.until("the server has lost its master", Await.LONGEST, () -> loop.master().isEmpty());
-            // A word of the other one that was on its way may be refused only after the first step.
+            // An in-flight message from the other master may not be rejected until after the first clock step.
             Await.until("the rejection has expired", Await.LONGEST, () -> {
                 nanos.addAndGet(Duration.ofSeconds(11).toNanos());
                 return loop.refusal().isEmpty();
             });
             awaitRefusal(loop, b, "30 s");
             assertThat(b.unreadHeartbeats()).as("heartbeats received by cluster b").isZero();
-            // Step by step: that its own master went may have been noted only when the time had moved already.
+            // Advance in steps, because the loss of the server's own master may be recorded only after the clock has
+            // already moved.
             Await.until("the server follows the other master", Await.LONGEST, () -> {
                 nanos.addAndGet(Duration.ofSeconds(1).toNanos());
                 b.tell();

@@ -37,7 +37,10 @@ class ReconnectPolicyTest {
         assertThat(before).isEqualTo(ReconnectPolicy.MAX_WAIT);
     }
 
-    /** Or a leader that is busy with a thousand servers gets the lists of all of them again every five seconds. */
+    /**
+     * Otherwise a leader that is busy with a thousand servers would receive all of their volume lists again every five
+     * seconds.
+     */
     @Test
     void aMasterThatDoesNotAnswerGetsMoreTimeEachTime() {
         assertThat(IntStream.range(0, 6).mapToObj(ReconnectPolicy::responseTimeout).map(Duration::toSeconds))

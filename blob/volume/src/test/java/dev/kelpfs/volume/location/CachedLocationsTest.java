@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** What is remembered of where volumes lie, for how long, and when a master is asked. */
+/** Tests which volume locations are cached, for how long, and when a master is queried. */
 class CachedLocationsTest {
     private static final VolumeId VOLUME = new VolumeId(7);
     private static final LocationResult ON_A = at("a:8080");

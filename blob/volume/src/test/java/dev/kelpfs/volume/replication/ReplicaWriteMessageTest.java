@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The short form of a write, byte by byte. */
+/** Tests the exact wire format of the compact replica write message. */
 class ReplicaWriteMessageTest {
     private static final ReplicaWrite COPY = new ReplicaWrite(
             "/3,01637037d6", List.of(ByteBuffer.wrap(new byte[] {1, 2}), ByteBuffer.wrap(new byte[] {3})), 0x11223344, true, false,

@@ -28,15 +28,15 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
 
 /**
- * A template: keeps the names of a filer in any database that has a JDBC driver. Copy this project, and replace what you need another
- * way. Everything is in one table: the SHA-256 of the directory, the name in UTF-8, the value. Names are bytes and not texts, because
- * databases fold, trim and order texts in different ways.
+ * A template that stores a filer's metadata in any database with a JDBC driver. Copy this project and adapt it as
+ * needed. Everything is stored in one table: the SHA-256 of the directory, the UTF-8 name, and the value. Names are
+ * stored as bytes rather than text, because databases differ in how they fold, trim and sort text.
  */
 public final class JdbcStore implements FilerStoreProvider {
     private static final String CREATE =
             "CREATE TABLE filer_names (dir BINARY(32), name VARBINARY(1020), meta BLOB, PRIMARY KEY (dir, name))";
 
-    /** The section of filer.toml. It has to begin with "plugin.". */
+    /** Returns the filer.toml section name, which must start with "plugin.". */
     @Override
     public Set<String> types() {
         return Set.of("plugin.jdbc");
@@ -57,7 +57,7 @@ public final class JdbcStore implements FilerStoreProvider {
     private static final class Database implements FilerStore {
         private static final int MAX_CONNECTIONS = 16;
         private static final int TIMEOUT_SECONDS = 10;
-        /** The directory under which values are kept by the hash of their key. */
+        /** The pseudo-directory that holds key-value pairs, indexed by key hash. */
         private static final byte[] VALUES = new byte[32];
 
         private final String url;
@@ -81,7 +81,10 @@ public final class JdbcStore implements FilerStoreProvider {
             });
         }
 
-        /** Looks only where the statements do: another filer may have a table of this name elsewhere on the same server. */
+        /**
+         * Searches only the current catalog and schema, since another filer may have a table of the same name on this
+         * server.
+         */
         private static boolean hasTable(Connection connection, String name) throws SQLException {
             try (ResultSet found = connection.getMetaData().getTables(connection.getCatalog(), connection.getSchema(), name, null)) {
                 return found.next();
@@ -122,14 +125,18 @@ public final class JdbcStore implements FilerStoreProvider {
             });
         }
 
-        /** So many fit into one transaction. A database without transactions says 1; the filer then keeps a record of larger changes. */
+        /**
+         * Returns the number of changes that fit in one transaction. A database without transactions returns 1, and the
+         * filer then journals larger batches.
+         */
         @Override
         public int mostTogether() {
             return 10_000;
         }
 
         /**
-         * No row comes twice, so the order does not matter: what is replaced is deleted first, because not every database has an upsert.
+         * Applies the changes. No row appears twice, so order does not matter. Replaced rows are deleted first because
+         * not every database supports upserts.
          */
         @Override
         public void write(List<RowChange> changes) throws IOException {
@@ -140,7 +147,7 @@ public final class JdbcStore implements FilerStoreProvider {
                         PreparedStatement insert = prepare(connection, "INSERT INTO filer_names (dir, name, meta) VALUES (?, ?, ?)")) {
                     for (RowChange change : changes) {
                         switch (change) {
-                            // This database removes nothing by itself, so the filer removes what has outlived its seconds.
+                            // This database has no native TTL, so the filer removes expired rows.
                             case RowChange.Put(String directory, String name, byte[] value, int seconds) -> {
                                 add(delete, hash(directory.getBytes(UTF_8)), name.getBytes(UTF_8));
                                 add(insert, hash(directory.getBytes(UTF_8)), name.getBytes(UTF_8), value);
@@ -165,7 +172,7 @@ public final class JdbcStore implements FilerStoreProvider {
             });
         }
 
-        /** A commit is durable. */
+        /** Does nothing, because commits are already durable. */
         @Override
         public void sync() {}
 
@@ -174,7 +181,7 @@ public final class JdbcStore implements FilerStoreProvider {
             for (Connection each = idle.poll(); each != null; each = idle.poll()) drop(each);
         }
 
-        /** For messages; the filer shows it to people. */
+        /** Describes the database in user-facing messages. */
         @Override
         public String toString() {
             return "database " + url;
@@ -184,7 +191,10 @@ public final class JdbcStore implements FilerStoreProvider {
             T run(Connection connection) throws SQLException;
         }
 
-        /** A connection that was idle may be broken, so a call that fails there is made again on a new one. */
+        /**
+         * Runs a call on a pooled connection. An idle connection may be broken, so a failed call is retried on a new
+         * one.
+         */
         private <T> T using(Call<T> call) throws IOException {
             permits.acquireUninterruptibly();
             try {
@@ -215,7 +225,7 @@ public final class JdbcStore implements FilerStoreProvider {
             }
         }
 
-        /** The driver is in a jar beside this one. */
+        /** Connects using a driver from a jar in this plugin's directory. */
         private Connection connect() throws SQLException {
             for (Driver driver : ServiceLoader.load(Driver.class, JdbcStore.class.getClassLoader())) {
                 Connection connection = driver.connect(url, login);
@@ -228,7 +238,7 @@ public final class JdbcStore implements FilerStoreProvider {
             try {
                 connection.close();
             } catch (SQLException alreadyBroken) {
-                // It is given up anyway.
+                // The connection is being discarded anyway.
             }
         }
 

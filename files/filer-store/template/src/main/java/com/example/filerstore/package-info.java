@@ -1,5 +1,5 @@
 /**
- * A store for the names of a filer that is not part of Kelp. Start with {@link com.example.filerstore.JdbcStore}; its tests are those that
- * every store passes. The file in {@code META-INF/services} makes the filer find it.
+ * An example third-party filer metadata store. Start at {@link com.example.filerstore.JdbcStore}; its tests are the
+ * conformance tests that every store must pass. The filer discovers it through the file in {@code META-INF/services}.
  */
 package com.example.filerstore;

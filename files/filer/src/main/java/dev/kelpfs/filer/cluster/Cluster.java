@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers of one process. They stop in the reverse order of their addition. If a role has several members, its accessor returns the
- * one that started last. Thread-safe.
+ * The servers of one process. They stop in the reverse order of their addition. If a role has several members, its
+ * accessor returns the one that started last. Thread-safe.
  */
 public final class Cluster implements AutoCloseable {
     private final List<Member> members = new CopyOnWriteArrayList<>();

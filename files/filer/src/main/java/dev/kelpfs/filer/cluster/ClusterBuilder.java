@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Starts a {@link Cluster}. Members start in the order of their addition: master, volume servers, filer, gateways. The static methods
- * create members on free loopback ports, for this builder or for {@link Cluster#add}. Not thread-safe.
+ * Starts a {@link Cluster}. Members start in the order of their addition: master, volume servers, filer, gateways. The
+ * static methods create members on free loopback ports, for this builder or for {@link Cluster#add}. Not thread-safe.
  */
 public final class ClusterBuilder {
     public static final String HOST = "127.0.0.1";

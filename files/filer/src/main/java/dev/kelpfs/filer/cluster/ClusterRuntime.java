@@ -13,7 +13,10 @@ import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Holds the event loops, threads, clock and disk that embedded clusters share. Close it after the clusters. Thread-safe. */
+/**
+ * Holds the event loops, threads, clock and disk that embedded clusters share. Close it after the clusters.
+ * Thread-safe.
+ */
 public final class ClusterRuntime implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterRuntime.class);
 

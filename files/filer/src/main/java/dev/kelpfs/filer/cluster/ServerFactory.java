@@ -20,7 +20,10 @@ public interface ServerFactory {
      */
     Server start(StartContext context) throws IOException;
 
-    /** Returns a factory whose server reaches the cluster's volume servers only over the network, as if in a separate process. */
+    /**
+     * Returns a factory whose server reaches the cluster's volume servers only over the network, as if in a separate
+     * process.
+     */
     default ServerFactory withoutLocalVolumes() {
         return context -> start(new StartContext(context.cluster(), context.member(), context.environment(), Optional.empty()));
     }
@@ -42,7 +45,8 @@ public interface ServerFactory {
     }
 
     /**
-     * Returns a factory for a filer that calls the cluster's volume server in-process and exposes its file tree to gateways.
+     * Returns a factory for a filer that calls the cluster's volume server in-process and exposes its file tree to
+     * gateways.
      *
      * @param beforeListening runs after the metadata store is open and before the ports are bound
      */

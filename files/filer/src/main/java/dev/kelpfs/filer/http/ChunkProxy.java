@@ -38,11 +38,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /**
- * Forwards requests for single chunks to a volume server, for clients that can only reach the filer. The response to a read
- * is streamed unchanged; if a server does not answer, fails or lacks the chunk, the next one of the volume is asked. Servers that did
- * not answer in time are asked last for a while.
+ * Proxies single-chunk requests to a volume server, for clients that can reach only the filer. Read responses are
+ * streamed unchanged; if a server does not respond, fails or lacks the chunk, the next replica is tried. Servers that
+ * timed out are tried last for a while.
  *
- * <p>Source: docs/protocol/filer-http.md, Chunks of files.
+ * <p>Source: docs/protocol/filer-http.md, Chunk proxy.
  */
 public final class ChunkProxy implements AutoCloseable {
     static final String PARAMETER = "proxyChunkId";
@@ -50,14 +50,14 @@ public final class ChunkProxy implements AutoCloseable {
     private static final int NOT_FOUND = 404;
     private static final int SERVER_ERROR = 500;
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
-    /** For all servers of a volume together. */
+    /** Total read timeout across all replicas of a volume. */
     private static final Duration READ_LIMIT = Duration.ofSeconds(30);
     private static final Duration CHANGE_LIMIT = Duration.ofSeconds(60);
-    /** The limit of a change grows by a second for each so many bytes. */
+    /** The write timeout is extended by one second per this many bytes. */
     private static final long SLOWEST_BYTES_PER_SECOND = 1 << 20;
     private static final long LARGEST_CHUNK_BYTES = 256 << 20;
     private static final long MAX_ANSWER_BYTES = 64 << 10;
-    /** Headers that are not forwarded: hop-by-hop headers, and those that the filer sets itself; in lower case. */
+    /** Headers that are not forwarded, in lower case: hop-by-hop headers and those the filer sets itself. */
     private static final Set<String> NOT_PASSED_ON = Set.of(
             "connection", "keep-alive", "proxy-connection", "te", "trailer", "upgrade", "transfer-encoding", "content-length", "host",
             "expect", "date", "server", "cookie", "origin", "x-amz-request-id");
@@ -66,10 +66,14 @@ public final class ChunkProxy implements AutoCloseable {
     private final AccessControl access;
     private final PeerClient peers;
     private final SilentServers silent;
-    /** Streams the bodies of changes. */
+    /** Streams the bodies of write requests. */
     private final LazyHttpClient http;
 
-    /** @param peers closed by its owner */
+    /**
+     * Creates a proxy.
+     *
+     * @param peers not closed by this class
+     */
     public ChunkProxy(KelpClient cluster, AccessControl access, PeerClient peers, PeerHttpSettings outgoing, SilentServers silent) {
         this.cluster = cluster;
         this.access = access;
@@ -78,7 +82,11 @@ public final class ChunkProxy implements AutoCloseable {
         this.http = new LazyHttpClient(outgoing.client().connectTimeout(CONNECT_LIMIT));
     }
 
-    /** @throws HttpException 400 if the parameter is no file id */
+    /**
+     * Parses the chunk id parameter.
+     *
+     * @throws HttpException 400 if it is not a valid file id
+     */
     static FileId chunk(Request request) {
         try {
             return FileId.parse(request.parameter(PARAMETER).orElse(""));
@@ -87,7 +95,11 @@ public final class ChunkProxy implements AutoCloseable {
         }
     }
 
-    /** @throws KelpException if no server of the chunk answers in time */
+    /**
+     * Proxies a request to a server that has the chunk.
+     *
+     * @throws KelpException if none responds in time
+     */
     Response forward(Request request) throws IOException, InterruptedException {
         FileId chunk = chunk(request);
         List<Location> servers = silent.last(cluster.locate(chunk.volume()));
@@ -110,7 +122,7 @@ public final class ChunkProxy implements AutoCloseable {
         for (int i = 0; i < servers.size(); i++) {
             String server = servers.get(i).url();
             try {
-                // For HEAD, too: a peer's answer is expected to have its body.
+                // Use GET even for HEAD, because a peer response is expected to have a body.
                 PeerResponse answer = peers.open(new PeerRequest(HttpMethod.GET, server, target(request), headers, List.of(), limit));
                 silent.remove(server);
                 boolean mayBeElsewhere = answer.status() == NOT_FOUND || answer.status() >= SERVER_ERROR;
@@ -156,7 +168,7 @@ public final class ChunkProxy implements AutoCloseable {
         return Response.isHeaderName(name) && !NOT_PASSED_ON.contains(name.toString().toLowerCase(Locale.ROOT));
     }
 
-    /** Path and query for the volume server. */
+    /** Returns the path and query to send to the volume server. */
     private static String target(Request request) {
         String query = Arrays.stream(request.rawQuery().split("&"))
                 .filter(part -> !part.startsWith(PARAMETER + "=") && !(request.isRead() && part.startsWith("jwt=")))

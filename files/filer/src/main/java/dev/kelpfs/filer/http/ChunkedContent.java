@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
-/** The content of a file that is stored on volume servers or remotely, fetched while it is sent. */
+/** File content stored on volume servers or in remote storage, fetched as it is sent. */
 record ChunkedContent(Opener opener, long bytes) implements ContentSource {
-    /** Opens a part of the file. */
+    /** Opens a byte range of the file. */
     @FunctionalInterface
     interface Opener {
         InputStream open(long offset, long length) throws IOException;
@@ -30,6 +30,6 @@ record ChunkedContent(Opener opener, long bytes) implements ContentSource {
 
     @Override
     public void close() {
-        // No resources are open between two calls.
+        // No resources are held between calls.
     }
 }

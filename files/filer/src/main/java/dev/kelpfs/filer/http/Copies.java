@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * Copies a file with its data: {@code POST /copy?cp.from=/file}.
+ * Copies a file and its data: {@code POST /copy?cp.from=/file}.
  *
  * <p>Source: docs/protocol/filer-http.md, Copying.
  */
@@ -88,7 +88,7 @@ final class Copies {
             throw new NamespaceException(Reason.ALREADY_EXISTS, to + "; use overwrite=true to replace it");
         });
         try {
-            // Checked before the data is copied, and again when the entry is written.
+            // Checked before copying the data, and again when the entry is written.
             mayReplace.check(names.find(to));
             store(from, remote.keep(from, source), to, dataOnly, mayReplace);
         } catch (NamespaceException refused) {
@@ -101,7 +101,7 @@ final class Copies {
         writes.requireWritable(to);
         Optional<Entry> replaced = dataOnly ? names.find(to) : Optional.empty();
         int ttlSeconds = replaced.isPresent() ? replaced.get().getAttributes().getTtlSec() : names.ownTtlSeconds(from, source);
-        // An entry without a TTL gets the TTL of the path rules, and its data must expire with it.
+        // An entry without a TTL inherits one from the path rules, and its data must expire with it.
         Ttl ttl = ttlSeconds > 0 ? Ttl.covering(ttlSeconds) : names.dataTtl(to);
         long bytes = EntryContent.size(source);
         WriteTerms terms = WriteTerms.of(source.getAttributes().getMime(), bytes).withTtl(ttl).with(WriteTerms.Inlining.ALLOWED);
@@ -120,7 +120,12 @@ final class Copies {
         return isInline ? source.getContent().newInput() : reader.open(source.getChunksList(), 0, bytes);
     }
 
-    /** @param keeps the replaced entry, whose owner, permissions and headers are kept; empty to copy them from the source */
+    /**
+     * Builds the entry of the copy.
+     *
+     * @param keeps the replaced entry, whose owner, permissions and headers are retained; empty to take them from the
+     *     source
+     */
     private Entry entry(Entry source, WrittenContent copy, Optional<Entry> keeps, int ttlSeconds) {
         Instant now = clock.instant();
         Entry like = keeps.orElse(source);
@@ -129,13 +134,14 @@ final class Copies {
                 .setCrtime(now.getEpochSecond())
                 .setMtime(now.getEpochSecond()).setMtimeNs(now.getNano()).setCtime(now.getEpochSecond()).setCtimeNs(now.getNano());
         if (keeps.isEmpty()) attributes.clearInode().setTtlSec(ttlSeconds);
-        // The file may be a directory, too, because something was stored below it. The copy is none.
+        // The source may also be a directory, if something was stored below it. The copy is not.
         if (keeps.isEmpty() && EntryMode.isDirectory(source)) {
             attributes.setFileMode(attributes.getFileMode() & ~(EntryMode.DIRECTORY | EntryMode.SEARCHABLE));
         }
         Map<String, ByteString> headers = new HashMap<>(like.getExtendedMap());
         if (keeps.isEmpty()) headers.keySet().removeAll(LockAttributes.ALL);
-        // It belongs to the data, also if everything else is that of the replaced file.
+        // The encoding describes the data, so it comes from the source even if everything else comes from the replaced
+        // file.
         headers.remove(StoredHeaders.CONTENT_ENCODING);
         if (source.containsExtended(StoredHeaders.CONTENT_ENCODING)) {
             headers.put(StoredHeaders.CONTENT_ENCODING, source.getExtendedOrThrow(StoredHeaders.CONTENT_ENCODING));
@@ -146,7 +152,7 @@ final class Copies {
                 .addAllChunks(copy.chunks()).setContent(copy.inline()).build();
     }
 
-    /** Fails if the ETag or time of a file differs from the conditions of the request. */
+    /** Fails if the file's inode, modification time or size does not match the request's preconditions. */
     private static void requireSame(Request request, String prefix, Optional<Entry> found) {
         require(request, prefix + "Inode", found, entry -> entry.getAttributes().getInode());
         require(request, prefix + "Mtime", found, entry -> entry.getAttributes().getMtime());

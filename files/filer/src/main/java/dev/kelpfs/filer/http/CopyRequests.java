@@ -6,10 +6,7 @@ import dev.kelpfs.core.Ticker;
 import dev.kelpfs.http.HttpException;
 import java.time.Duration;
 
-/**
- * Keeps the ids of recent copy requests, so that a client that missed the response can repeat the request. Safe for all
- * threads.
- */
+/** Remembers recent copy request ids, so that a client that missed the response can safely retry. Thread-safe. */
 final class CopyRequests {
     private static final Duration LIFE = Duration.ofMinutes(2);
     private static final int MAX_CACHED = 10_000;
@@ -22,10 +19,10 @@ final class CopyRequests {
     }
 
     /**
-     * Whether this copy is complete already.
+     * Returns whether this copy has already completed.
      *
-     * @param what description of the copy, to detect a reused id
-     * @throws HttpException 409 if the id was used for another copy
+     * @param description identifies the copy, to detect id reuse
+     * @throws HttpException 409 if the id was used for a different copy
      */
     boolean isDone(String id, String what) {
         String known = id.isEmpty() ? null : done.getIfPresent(id);

@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * CORS: tells browsers which web pages may use this server. Requests without {@code Origin} are not affected. Pure.
+ * Implements CORS, which tells browsers which origins may access this server. Requests without {@code Origin} are
+ * unaffected. Free of side effects.
  *
- * <p>Source: docs/protocol/filer-http.md, Web pages of other servers.
+ * <p>Source: docs/protocol/filer-http.md, Cross-origin requests.
  */
 final class CrossOrigin {
     private static final String ANY = "*";
-    /** For browsers, {@code *} does not include the header for tokens. */
+    /** Browsers do not include the Authorization header in {@code *}. */
     private static final String ANY_WITH_TOKEN = "*, Authorization";
 
     private final List<String> allowed;
@@ -21,8 +22,10 @@ final class CrossOrigin {
     private final String resumablePath;
 
     /**
-     * @param methods that the port supports, as in the header
-     * @param resumablePath base path of resumable uploads, which need another method; empty if there are none
+     * Creates a CORS policy.
+     *
+     * @param methods the methods this port supports, formatted as a header value
+     * @param resumablePath base path of resumable uploads, which need an additional method; empty if they are disabled
      */
     CrossOrigin(List<String> allowed, String methods, String resumablePath) {
         this.resumablePath = resumablePath;
@@ -30,7 +33,7 @@ final class CrossOrigin {
         this.methods = methods;
     }
 
-    /** Whether the origin of the request is allowed. */
+    /** Returns whether the request's origin is allowed. */
     boolean admits(Request request) {
         Optional<String> origin = request.header(HttpHeaderNames.ORIGIN);
         return origin.isEmpty() || allowedOrigin(origin.get()).isPresent();

@@ -19,8 +19,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * A directory listing as HTML. It works with links and forms alone; the script adds upload progress, drag and drop,
- * sorting and confirmations.
+ * Renders a directory listing as HTML. The page works with plain links and forms; the script adds upload progress, drag
+ * and drop, sorting and confirmations.
  */
 final class DirectoryPage implements Listings.Output {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneOffset.UTC);
@@ -36,8 +36,10 @@ final class DirectoryPage implements Listings.Output {
     private long bytes;
 
     /**
-     * @param pattern filter for names; empty for none
-     * @param deletesDirectories whether directories have a button to delete them
+     * Creates a page.
+     *
+     * @param pattern the name filter, or empty for none
+     * @param deletesDirectories whether to show a delete button for directories
      */
     DirectoryPage(TextSink out, EntryPath directory, ListingQuery query, String pattern, boolean deletesDirectories) {
         this.out = out;
@@ -47,7 +49,7 @@ final class DirectoryPage implements Listings.Output {
         this.deletesDirectories = deletesDirectories;
     }
 
-    /** Writes what comes before the entries. */
+    /** Writes the part of the page that precedes the entries. */
     DirectoryPage begin() throws IOException {
         out.write(PageText.head(directory.isRoot() ? "Home" : directory.name())).write("""
                 <header>

@@ -7,7 +7,8 @@ import java.io.InputStream;
 import java.io.PushbackInputStream;
 
 /**
- * Checks that data with {@code Content-Encoding: gzip} begins as gzip data does. No browser could read the file otherwise.
+ * Checks that a body with {@code Content-Encoding: gzip} starts with the gzip magic number. Otherwise no browser could
+ * read the file.
  *
  * <p>Source: RFC 1952, section 2.3.
  */
@@ -17,10 +18,10 @@ final class EncodedBody {
     private EncodedBody() {}
 
     /**
-     * Reads the first bytes, if the file is to have that header.
+     * Checks the first bytes if the file will be stored with that header.
      *
-     * @return a stream with all the data
-     * @throws HttpException 400 if it is no gzip data; an empty file is allowed
+     * @return a stream of the complete data
+     * @throws HttpException 400 if the data is not gzip; an empty file is allowed
      */
     static InputStream checked(InputStream in, UploadMetadata file) throws IOException {
         String encoding = file.headers().getOrDefault(StoredHeaders.CONTENT_ENCODING, ByteString.EMPTY).toStringUtf8();

@@ -15,12 +15,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Computes the new entry after an upload. Pure.
+ * Builds the entry that results from an upload. Free of side effects.
  *
- * @param owner of new entries
+ * @param owner the owner of new entries
  */
 record EntryFactory(HttpSettings.Owner owner, Instant now) {
-    /** A new file with this content, which replaces an existing one. */
+    /** Builds a new file entry with the given content, replacing any existing one. */
     Entry file(WrittenContent content, UploadMetadata file, UploadOptions options) {
         return Entry.newBuilder()
                 .setAttributes(attributes(options.permissions())
@@ -36,10 +36,10 @@ record EntryFactory(HttpSettings.Owner owner, Instant now) {
     }
 
     /**
-     * The file with this content appended, or written over a part of it. Type and permissions are kept. Creates a
-     * missing file.
+     * Returns the file with the content appended or written over a range, keeping its type and permissions. Creates the
+     * file if it is missing.
      *
-     * @throws NamespaceException if it is a directory, or its content is stored in the entry
+     * @throws NamespaceException if it is a directory or its content is stored inline
      */
     Entry changed(EntryPath path, Optional<Entry> current, WrittenContent content, UploadMetadata file, UploadOptions options)
             throws NamespaceException {
@@ -51,7 +51,7 @@ record EntryFactory(HttpSettings.Owner owner, Instant now) {
             throw new NamespaceException(Reason.BUSY, path + " was replaced concurrently; retry the request");
         }
         long end = EntryContent.size(known);
-        // The newest chunk is visible, so the new one must be newer than all others, even if the clock was set back.
+        // The newest chunk wins, so the new one must be newer than all others even if the clock went backwards.
         long newest = known.getChunksList().stream().mapToLong(FileChunk::getModifiedTsNs).max().orElse(0);
         Entry.Builder next = ContentAttributes.remove(known.toBuilder()).putAllExtended(file.headers());
         for (FileChunk chunk : content.chunks()) {
@@ -65,7 +65,7 @@ record EntryFactory(HttpSettings.Owner owner, Instant now) {
         return next.build();
     }
 
-    /** Moves content from the entry into chunks; empty if the content was changed meanwhile. */
+    /** Moves inline content into chunks. The entry is left unchanged if its content was modified concurrently. */
     static Optional<Entry> moveToChunks(Optional<Entry> current, ByteString inline, WrittenContent moved) {
         return current.map(entry -> entry.getContent().equals(inline)
                 ? entry.toBuilder().clearContent().addAllChunks(moved.chunks()).build() : entry);

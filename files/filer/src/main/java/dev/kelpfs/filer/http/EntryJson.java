@@ -15,18 +15,22 @@ import java.util.Base64;
 import java.util.TreeMap;
 
 /**
- * Writes an entry as JSON. All numbers are JSON numbers, bytes are base64 or null. Pure.
+ * Serializes an entry as JSON. Numbers are written as JSON numbers, and bytes as Base64 or null. Stateless.
  *
  * <p>Source: docs/protocol/filer-http.md, Entries in JSON.
  */
 final class EntryJson {
-    /** First second of the year 1 and last second of the year 9999. */
+    /** The first second of year 1 and the last second of year 9999. */
     private static final long FIRST_SECOND = -62_135_596_800L;
     private static final long LAST_SECOND = 253_402_300_799L;
 
     private EntryJson() {}
 
-    /** @param entry with chunk ids in any form */
+    /**
+     * Serializes an entry.
+     *
+     * @param entry may have chunk ids in either form
+     */
     static JsonObject of(EntryPath path, Entry entry) {
         FuseAttributes attributes = entry.getAttributes();
         JsonObject json = new JsonObject()
@@ -67,7 +71,7 @@ final class EntryJson {
         return json.toString();
     }
 
-    /** Writes a chunk, without empty members and zeros. */
+    /** Serializes a chunk, omitting empty and zero fields. */
     private static String chunk(FileChunk chunk) {
         JsonObject json = new JsonObject().putIfAny("file_id", chunk.getFileId()).putIfAny("offset", chunk.getOffset());
         if (chunk.getSize() != 0) json.raw("size", Long.toUnsignedString(chunk.getSize()));
@@ -95,7 +99,9 @@ final class EntryJson {
                 .putIfAny("remote_size", remote.getRemoteSize()));
     }
 
-    /** Years have four digits in this format; clients may have stored others. */
+    /**
+     * Formats a timestamp, clamped because the format allows only four-digit years and clients may have stored others.
+     */
     private static String time(long seconds, int nanos) {
         return Instant.ofEpochSecond(Math.clamp(seconds, FIRST_SECOND, LAST_SECOND), nanos).toString();
     }

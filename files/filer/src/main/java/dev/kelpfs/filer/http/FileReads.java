@@ -39,7 +39,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Answers GET and HEAD: a file's content, an entry's metadata, or a directory's listing.
+ * Handles GET and HEAD requests for file content, entry metadata and directory listings.
  *
  * <p>Source: docs/protocol/filer-http.md, Reading.
  */
@@ -54,7 +54,7 @@ final class FileReads {
     private final RangeResponses ranges;
     private final Listings listings;
     private final boolean exposesMetadata;
-    /** Largest speed of one download; 0 for no limit. */
+    /** Maximum rate of a single download; 0 for unlimited. */
     private final long bytesPerSecond;
     private final Ticker ticker;
 
@@ -83,15 +83,15 @@ final class FileReads {
         return isListing ? listings.respond(request, target.path()) : content(request, target.path(), entry);
     }
 
-    /** Whether a directory was a file before something was stored below it. Its data can still be read. */
+    /** Returns whether a directory was a file before something was stored below it. Its data remains readable. */
     static boolean hasData(Entry directory) {
         return directory.getChunksCount() > 0 || !directory.getContent().isEmpty();
     }
 
     /**
-     * Answers GET of a small file whose entry and data are in memory; for event loops.
+     * Serves a GET for a small file whose entry and data are in memory. Safe to call on an event loop.
      *
-     * @return false if {@link #read} has to answer
+     * @return false if the request must be handled by {@link #read}
      */
     boolean readNow(Exchange exchange) throws IOException {
         Request request = exchange.request();
@@ -151,7 +151,7 @@ final class FileReads {
         return EntryContent.etag(entry).map(text -> "\"" + text + "\"").orElse("");
     }
 
-    /** 412 or 304, if the conditions of the request ask for it. */
+    /** Returns a 412 or 304 response if the request's preconditions call for one. */
     private static Optional<Response> withoutContent(Request request, Entry entry, String tag) {
         return switch (Preconditions.check(request, tag, entry.getAttributes().getMtime())) {
             case FAILED -> Optional.of(Response.of(412));
@@ -165,7 +165,7 @@ final class FileReads {
         ContentHeaders.lastModified(response, entry.getAttributes().getMtime());
         stored(response, entry, options);
         ContentHeaders.typeAndName(response, path.name(), entry.getAttributes().getMime(), options);
-        // The type is not guessed from the data: a browser would run uploaded files as web pages.
+        // Never sniff the type from the data, or browsers would render uploaded files as web pages.
         if (response.header(HttpHeaderNames.CONTENT_TYPE).isEmpty()) response.header(HttpHeaderNames.CONTENT_TYPE, OCTET_STREAM);
     }
 
@@ -186,7 +186,7 @@ final class FileReads {
         return tag.isEmpty() ? response : response.header(HttpHeaderNames.ETAG, tag);
     }
 
-    /** Sets the headers stored with the file, and lists them in {@code Access-Control-Expose-Headers}. */
+    /** Sets the headers stored with the file and lists them in {@code Access-Control-Expose-Headers}. */
     private static void stored(Response response, Entry entry, ResponseOptions options) {
         if (entry.getExtendedCount() == 0) return;
         List<String> readable = new ArrayList<>();

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Writes one file: first its content, then its entry, atomically. If the entry is refused, the content is deleted.
+ * Writes one file: first its content, then, atomically, its entry. If the entry is rejected, the content is deleted.
  *
  * <p>Source: docs/protocol/filer-http.md, Storing a file.
  */
@@ -58,24 +58,28 @@ final class FileWrites {
         this.clock = clock;
     }
 
-    /** Checks stored content before its entry is written. */
+    /** Validates stored content before its entry is written. */
     @FunctionalInterface
     interface Check {
         Check NONE = () -> { };
 
-        /** @throws HttpException if the file must not be written */
+        /**
+         * Runs the check.
+         *
+         * @throws HttpException if the file must not be written
+         */
         void run() throws IOException;
     }
 
-    /** A written file: its entry, and the content of this request. */
+    /** A written file: its entry and the content written by this request. */
     record Written(Entry entry, WrittenContent content) {}
 
     /**
-     * Writes a stream as the file at a path, or as a part of it.
+     * Writes a stream as the whole file at a path, or as a range of it.
      *
-     * @param expectedBytes maximum length of the stream; -1 if unknown
-     * @throws HttpException if the file must not be written; nothing is changed then
-     * @throws IOException the exception of the stream, or if the content could not be stored
+     * @param expectedBytes the maximum stream length, or -1 if unknown
+     * @throws HttpException if the write is rejected, in which case nothing is changed
+     * @throws IOException if reading the stream or storing the content fails
      */
     Written write(
             Request request, EntryPath path, InputStream in, long expectedBytes, UploadMetadata file, UploadOptions asked, Check check)
@@ -107,7 +111,11 @@ final class FileWrites {
         }
     }
 
-    /** @throws HttpException 400 if the request names a place where the data of this path cannot be */
+    /**
+     * Validates the requested collection.
+     *
+     * @throws HttpException 400 if the path's data cannot be stored there
+     */
     private void requirePlace(EntryPath path, UploadOptions options) {
         String collection = options.place().collection();
         Optional<String> bucket = buckets.of(path);
@@ -117,9 +125,9 @@ final class FileWrites {
     }
 
     /**
-     * Whether a file that is sent to a path is stored below it, under its own name.
+     * Returns whether a file uploaded to this path is stored beneath it, under its own name.
      *
-     * @throws HttpException 409 if the path can be read as a file too, so that the client may mean either
+     * @throws HttpException 409 if the path is also readable as a file, which makes the request ambiguous
      */
     boolean isDirectory(RequestPath target) throws IOException {
         if (target.isDirectory()) return true;
@@ -133,8 +141,8 @@ final class FileWrites {
     /**
      * Creates a directory.
      *
-     * @param tags {@code Seaweed-} headers to keep with it
-     * @throws HttpException 409 if the path exists already
+     * @param tags the {@code Seaweed-} headers to store with it
+     * @throws HttpException 409 if the path already exists
      */
     Entry makeDirectory(EntryPath path, UploadOptions options, Map<String, ByteString> tags, Precondition conditions) throws IOException {
         try {
@@ -146,7 +154,7 @@ final class FileWrites {
         }
     }
 
-    /** Checks the path before the content is stored; the namespace checks again when the entry is written. */
+    /** Checks the path before the content is stored. The namespace checks again when the entry is written. */
     void requireWritable(EntryPath path) throws IOException {
         tokens.requireReplaceable(path);
         PathConf rule = rules.get().at(path);
@@ -163,12 +171,12 @@ final class FileWrites {
         if (isFixed) throw new HttpException(403, "operation not permitted: " + path + " is write-once");
     }
 
-    /** The TTL of a whole file, if the request names none. */
+    /** Returns the TTL for a whole file when the request specifies none. */
     Ttl usualTtl(EntryPath path) throws IOException {
         return names.usualTtl(path);
     }
 
-    /** For a partial write the TTL of the file; for a whole file that of the request, else the usual one. */
+    /** Returns the TTL to apply: the existing file's for a partial write, otherwise the requested or default TTL. */
     private Ttl timeToLive(EntryPath path, UploadOptions options, Optional<Entry> current) throws IOException {
         if (current.isPresent()) return Ttl.covering(Math.max(0, current.get().getAttributes().getTtlSec()));
         Ttl ofPath = usualTtl(path);
@@ -186,7 +194,7 @@ final class FileWrites {
         if (!options.changesPart()) return names.create(path, edits.file(content, file, options), how).entry();
         Optional<Entry> inline = names.find(path).filter(entry -> !entry.getContent().isEmpty());
         if (inline.isEmpty()) return names.edit(path, current -> edits.changed(path, current, content, file, options), how).entry();
-        // Content in an entry cannot be changed partially, so it is moved to a volume in the same step.
+        // Inline content cannot be partially updated, so move it to a volume in the same step.
         ByteString known = inline.get().getContent();
         return files.write(path, known.newInput(), options.appending().terms(file.mime(), known.size()), moved -> moved, moved -> {
             EntryEdit edit = current -> edits.changed(path, EntryFactory.moveToChunks(current, known, moved), content, file, options);
@@ -198,7 +206,7 @@ final class FileWrites {
         return options.isSynced().orElse(rules.get().at(path).getFsync()) ? WriteOptions.DEFAULT.durably() : WriteOptions.DEFAULT;
     }
 
-    /** Checks the conditions before the body is read, so that no large file is sent in vain. */
+    /** Checks the preconditions before reading the body, to avoid transferring a large file only to reject it. */
     private void requireNow(Precondition conditions, EntryPath path) throws IOException {
         if (conditions == Precondition.NONE) return;
         try {

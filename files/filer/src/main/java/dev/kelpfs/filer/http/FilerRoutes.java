@@ -53,7 +53,7 @@ public final class FilerRoutes {
     private final TokenGuard tokens;
     private final CrossOrigin origins;
     private final UploadLimits limits;
-    /** Answers everything that may wait. */
+    /** Handles all requests that may block. */
     private final BlockingHandler limited;
 
     private FilerRoutes(Parts parts) {
@@ -84,7 +84,7 @@ public final class FilerRoutes {
                 : Optional.of(new TusHandler(settings.resumable(), resumable, writes, tokens, parts.random));
     }
 
-    /** The components that handlers use; owned by the server. */
+    /** The components used by the handlers. They are owned by the server. */
     public record Parts(
             Supplier<Optional<String>> readiness, Namespace names, FileWriter files, ChunkReader reader, Optional<LocalVolumes> local,
             RemoteFiles remote, ChunkManifests manifests, ManifestWriter folding, ChunkProxy proxy, Supplier<PathRules> rules,
@@ -105,7 +105,7 @@ public final class FilerRoutes {
         return all.fallback(routes::start).build();
     }
 
-    /** The routes of the read-only port: no chunks, no uploads. */
+    /** Returns the routes of the read-only port, which serves neither chunks nor uploads. */
     public static Routes readOnly(Parts parts) {
         FilerRoutes routes = new FilerRoutes(parts);
         Routes.Builder all = Routes.builder().cleanPaths()
@@ -118,7 +118,9 @@ public final class FilerRoutes {
                 })).build();
     }
 
-    /** Adds CORS headers and error messages to all responses of a port, and counts them. */
+    /**
+     * Returns options that add CORS headers and error messages to all responses on a port, and record request metrics.
+     */
     public static HttpServerOptions describing(HttpServerOptions options, HttpSettings settings, RequestMetrics metrics) {
         CrossOrigin origins = new CrossOrigin(settings.allowedOrigins(), WRITING_METHODS, settings.resumable().path());
         ExchangeObserver inner = options.observer();
@@ -141,7 +143,7 @@ public final class FilerRoutes {
         });
     }
 
-    /** Answers reads of small files on the event loop, everything else on a thread that may wait. */
+    /** Serves small file reads on the event loop and offloads everything else to a thread that may block. */
     private void start(Exchange exchange) throws IOException {
         Request request = exchange.request();
         boolean isPlainRead = HttpMethod.GET.equals(request.method()) && request.rawQuery().isEmpty() && origins.admits(request);
@@ -150,7 +152,7 @@ public final class FilerRoutes {
             if (reads.readNow(exchange)) return;
         }
         long bytes = request.contentLength();
-        // A small body is collected first, because a thread that waits for its pieces costs more than their memory.
+        // Buffer small bodies first, because a thread waiting for their fragments costs more than the memory.
         if (bytes > 0 && bytes <= COLLECTED_BYTES && !exchange.shouldStreamRequest()) {
             exchange.collect(COLLECTED_BYTES, body -> exchange.offload(limited));
         } else {
@@ -183,12 +185,16 @@ public final class FilerRoutes {
         return proxy.forward(request);
     }
 
-    /** @throws HttpException if the client is not allowed to do this */
+    /**
+     * Authorizes a request.
+     *
+     * @throws HttpException if the client is not permitted to make it
+     */
     private void guard(Request request) {
         EntryPath path = RequestPath.of(request).path();
         List<EntryPath> paths = new ArrayList<>(1);
         paths.add(path);
-        // Most requests have no parameters, and the smallest ones notice each look-up.
+        // Most requests have no parameters, and each lookup is measurable on the smallest ones.
         if (!request.rawQuery().isEmpty()) {
             for (String parameter : List.of(Moves.FROM, Copies.FROM)) {
                 if (request.parameter(parameter).isPresent()) paths.add(Moves.source(request, parameter));
@@ -207,7 +213,7 @@ public final class FilerRoutes {
         return true;
     }
 
-    /** Content would be thrown away, although the client may have meant to store it. */
+    /** Rejects a request body, which would be discarded although the client may have meant to store it. */
     private static void requireNoContent(Request request, String what) {
         if (request.contentLength() == 0) return;
         throw new HttpException(400, what + " request must not have a body; nothing was changed; to upload a file, omit these parameters");

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The health check: reads from the store. */
+/** Checks health by reading from the metadata store. */
 final class HealthCheck {
     private static final EntryPath ANY = EntryPath.parse("/etc");
 
@@ -19,7 +19,11 @@ final class HealthCheck {
         this.names = names;
     }
 
-    /** @param problem tells why no file with data can be served; empty if some can */
+    /**
+     * Handles a readiness check.
+     *
+     * @param problem supplies the reason no file data can be served, or empty if some can
+     */
     Response ready(Request request, Supplier<Optional<String>> problem) {
         Response well = respond(request);
         Optional<String> reason = problem.get();

@@ -6,23 +6,24 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * The settings of a filer's HTTP interface.
+ * Settings for a filer's HTTP interface.
  *
- * @param chunkBytes largest chunk of an uploaded file, unless the request says otherwise
- * @param inlineBelowBytes smaller uploads are stored in their entry, not at volume servers; 0 for none
- * @param encryptsData whether chunks are encrypted, with keys that are stored only in the entries
- * @param owner owner of files created over HTTP
- * @param listing settings of directory listings
- * @param deletesRecursively whether directories are deleted recursively by default
- * @param allowedOrigins allowed CORS origins, such as {@code http://a.example}; {@code *} or an empty list for all
- * @param readOnlyPort a second, read-only port; 0 for any free one, empty for none
- * @param resumable settings of resumable uploads
- * @param transfers limits of uploads and downloads
+ * @param chunkBytes the maximum chunk size for uploads, unless the request overrides it
+ * @param inlineBelowBytes uploads smaller than this are stored inline in their entry instead of on volume servers; 0
+ *     disables inlining
+ * @param encryptsData whether chunks are encrypted, with keys stored only in the entries
+ * @param owner the owner of files created over HTTP
+ * @param listing directory listing settings
+ * @param deletesRecursively whether directory deletes are recursive by default
+ * @param allowedOrigins allowed CORS origins, such as {@code http://a.example}; {@code *} or an empty list allows all
+ * @param readOnlyPort an additional read-only port; 0 for any free port, empty for none
+ * @param resumable resumable upload settings
+ * @param transfers upload and download limits
  */
 public record HttpSettings(
         int chunkBytes, int inlineBelowBytes, boolean encryptsData, Owner owner, Listing listing, boolean deletesRecursively,
         List<String> allowedOrigins, OptionalInt readOnlyPort, Resumable resumable, Transfers transfers) {
-    /** The defaults of {@code weed filer}; files belong to root. */
+    /** The defaults of {@code weed filer}. Files are owned by root. */
     public static final HttpSettings DEFAULT = new HttpSettings(
             4 << 20, 0, false, new Owner(0, 0), new Listing(100_000, true, true, true), false, List.of(), OptionalInt.empty(),
             new Resumable("/.tus", 5120L << 20, Duration.ofDays(1)), Transfers.UNLIMITED);
@@ -31,12 +32,12 @@ public record HttpSettings(
     public record Owner(int uid, int gid) {}
 
     /**
-     * Settings of directory listings.
+     * Directory listing settings.
      *
-     * @param limit default number of entries in one response
+     * @param limit the default number of entries per response
      * @param enabled whether directories can be listed
-     * @param exposesMetadata whether clients can read the entries of files and directories
-     * @param deletesDirectories whether the page has a button to delete directories
+     * @param exposesMetadata whether clients can read file and directory entries
+     * @param deletesDirectories whether the page shows a delete button for directories
      */
     public record Listing(long limit, boolean enabled, boolean exposesMetadata, boolean deletesDirectories) {
         public Listing {
@@ -45,11 +46,11 @@ public record HttpSettings(
     }
 
     /**
-     * Settings of resumable uploads, by the TUS protocol.
+     * Settings for resumable uploads using the TUS protocol.
      *
-     * @param path base path of uploads, such as {@code /.tus}; empty to disable them
-     * @param maxBytes largest upload
-     * @param life time without new data after which an upload is deleted
+     * @param path the base path for uploads, such as {@code /.tus}; empty to disable them
+     * @param maxBytes the maximum upload size
+     * @param idleTimeout how long an upload may go without new data before it is deleted
      */
     public record Resumable(String path, long maxBytes, Duration life) {
         public static final Resumable NONE = new Resumable("", 1, Duration.ofDays(1));
@@ -63,11 +64,11 @@ public record HttpSettings(
     }
 
     /**
-     * Limits of uploads and downloads; 0 is no limit.
+     * Upload and download limits; 0 means unlimited.
      *
-     * @param uploadBytes while uploads in flight have more bytes, new ones wait
-     * @param uploads number of uploads in flight; further ones wait
-     * @param downloadBytesPerSecond largest speed of one download
+     * @param uploadBytes in-flight upload bytes above which new uploads wait
+     * @param uploads the maximum number of concurrent uploads; additional ones wait
+     * @param downloadBytesPerSecond the maximum rate of a single download
      */
     public record Transfers(long uploadBytes, int uploads, long downloadBytesPerSecond) {
         public static final Transfers UNLIMITED = new Transfers(0, 0, 0);
@@ -78,19 +79,19 @@ public record HttpSettings(
         if (chunkBytes < 1) throw new IllegalArgumentException("maxMB must be at least 1, got " + chunkBytes + " bytes");
     }
 
-    /** The settings that hold for files whoever writes them. */
+    /** Returns the settings that apply to all files, regardless of the writer. */
     public FileWriter.Settings files() {
         return new FileWriter.Settings(chunkBytes, inlineBelowBytes, encryptsData);
     }
 
-    /** A copy with chunks of another size. */
+    /** Returns a copy with a different chunk size. */
     public HttpSettings withChunksOf(int bytes) {
         return new HttpSettings(
                 bytes, inlineBelowBytes, encryptsData, owner, listing, deletesRecursively, allowedOrigins, readOnlyPort, resumable,
                 transfers);
     }
 
-    /** A copy with other limits. */
+    /** Returns a copy with different transfer limits. */
     public HttpSettings withTransfers(Transfers changed) {
         return new HttpSettings(
                 chunkBytes, inlineBelowBytes, encryptsData, owner, listing, deletesRecursively, allowedOrigins, readOnlyPort, resumable,

@@ -6,7 +6,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** The body of a file that is to be stored in its entry. It ends with 413 when it is too long for that. */
+/** The body of a file to be stored inline in its entry. Reading fails with 413 once it exceeds the inline limit. */
 final class InlineBody extends FilterInputStream {
     private long bytes;
 
@@ -14,7 +14,7 @@ final class InlineBody extends FilterInputStream {
         super(in);
     }
 
-    /** The stream, checked if the request wants the content to be in the entry. */
+    /** Returns the stream, wrapped with the size check if the request calls for inline content. */
     static InputStream checked(InputStream in, UploadOptions options) {
         return options.isInline() && !options.changesPart() ? new InlineBody(in) : in;
     }

@@ -8,7 +8,7 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 
 /**
- * A listing as one JSON object, written member by member.
+ * Streams a listing as a single JSON object.
  *
  * <p>Source: docs/protocol/filer-http.md, Listing a directory.
  */
@@ -32,7 +32,7 @@ final class JsonListing implements Listings.Output {
         else out.write(",");
         isEmpty = false;
         String json = EntryJson.of(path, entry).toString();
-        // JSON strings have no line breaks, so all lines can be indented.
+        // JSON strings contain no raw line breaks, so every line can be indented.
         out.write(pretty ? "\n    " + JsonText.indented(json).replace("\n", "\n    ") : json);
     }
 
@@ -50,7 +50,7 @@ final class JsonListing implements Listings.Output {
         JsonObject first = new JsonObject().put("Version", KelpVersion.full()).put("Path", directory.isRoot() ? "" : directory.toString())
                 .raw("Entries", "");
         String text = pretty ? JsonText.indented(first.toString()) : first.toString();
-        // The closing brace comes at the end.
+        // The closing brace is written at the end of the listing.
         return out.write(pretty ? text.substring(0, text.length() - 2) : text.substring(0, text.length() - 1));
     }
 }

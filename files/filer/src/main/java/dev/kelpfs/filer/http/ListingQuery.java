@@ -8,11 +8,15 @@ import java.util.Optional;
 /**
  * The parameters of a directory listing.
  *
- * @param limit maximum number of entries
- * @param after only names after this one; empty for all
+ * @param limit the maximum number of entries
+ * @param after list only names after this one; empty for all
  */
 record ListingQuery(long limit, String after, Optional<NamePattern> pattern, Optional<NamePattern> exclude) {
-    /** @throws HttpException 400 if the limit is no number, or negative */
+    /**
+     * Parses the parameters.
+     *
+     * @throws HttpException 400 if the limit is negative or not a number
+     */
     static ListingQuery of(Request request, long usualLimit) {
         return new ListingQuery(
                 request.parameter("limit").filter(text -> !text.isEmpty()).map(ListingQuery::limit).orElse(usualLimit),
@@ -37,7 +41,7 @@ record ListingQuery(long limit, String after, Optional<NamePattern> pattern, Opt
             long limit = Long.parseLong(text);
             if (limit >= 0) return limit;
         } catch (NumberFormatException noNumber) {
-            // Refused below.
+            // Rejected below.
         }
         throw new HttpException(400, "limit must be a non-negative number of entries, got \"" + text + "\"");
     }

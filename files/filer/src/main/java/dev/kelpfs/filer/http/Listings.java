@@ -12,13 +12,13 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * Lists directories, as JSON or HTML. Entries are sent while they are read, so that memory does not grow with their
+ * Lists directories as JSON or HTML. Entries are streamed as they are read, so memory use does not grow with their
  * number.
  *
  * <p>Source: docs/protocol/filer-http.md, Listing a directory.
  */
 final class Listings {
-    /** Limit for HTML, because browsers are slow with more rows. */
+    /** Row limit for HTML, because browsers become slow with more. */
     private static final long MAX_ROWS = 1000;
 
     private final Namespace names;
@@ -29,11 +29,15 @@ final class Listings {
         this.settings = settings;
     }
 
-    /** Writes the entries of a directory, and at the end whether there are more. */
+    /** Receives the entries of a directory, followed by whether there are more. */
     interface Output {
         void entry(EntryPath path, Entry entry) throws IOException;
 
-        /** @param last name of the last entry; the start of the listing if it is empty */
+        /**
+         * Finishes the listing.
+         *
+         * @param last the name of the last entry, or the listing's start position if it is empty
+         */
         void end(String last, boolean hasMore) throws IOException;
     }
 
@@ -62,7 +66,7 @@ final class Listings {
         if (query.limit() > 0) {
             names.list(directory, query.names().expecting(query.limit() + 1), entry -> {
                 if (!query.admits(entry.getName())) return true;
-                // One entry more than requested is read, to know whether there are more.
+                // Read one extra entry to find out whether there are more.
                 hasMore[0] = left[0]-- == 0;
                 if (hasMore[0]) return false;
                 output.entry(directory.child(entry.getName()), entry);
@@ -73,7 +77,7 @@ final class Listings {
         output.end(last[0], hasMore[0]);
     }
 
-    /** Whether the header {@code Accept} has JSON, which browsers do not send. */
+    /** Returns whether the {@code Accept} header includes JSON, which browsers do not send. */
     static boolean wantsJson(Request request) {
         return request.headers().getAll(HttpHeaderNames.ACCEPT).stream()
                 .flatMap(header -> Arrays.stream(header.split(",")))

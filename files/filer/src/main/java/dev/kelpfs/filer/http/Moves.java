@@ -45,7 +45,7 @@ final class Moves {
         }
     }
 
-    /** Reads an absolute path from a parameter. */
+    /** Parses an absolute path from a parameter. */
     static EntryPath source(Request request, String parameter) {
         return RequestPath.pathOf(request.parameter(parameter).orElse(""));
     }

@@ -3,17 +3,18 @@ package dev.kelpfs.filer.http;
 import dev.kelpfs.http.HttpException;
 
 /**
- * A pattern for names: {@code *} is any text, {@code ?} one character, {@code [a-z]} one of these, {@code [^a-z]} one
- * of the others, and a backslash escapes the next character. Case-sensitive. Pure; matching takes at most (length of
- * the pattern) × (length of the name) steps, and as many for the characters of each class.
+ * A case-sensitive glob pattern for names: {@code *} matches any text, {@code ?} one character, {@code [a-z]} one
+ * character in the class, {@code [^a-z]} one character outside it, and a backslash escapes the next character.
+ * Immutable. Matching takes at most (pattern length) × (name length) steps, and as many again for the characters of
+ * each class.
  */
 final class NamePattern {
     private static final int NONE = -1;
-    /** Far more than names have. */
+    /** Far longer than any name. */
     private static final int MOST_CHARACTERS = 1000;
 
     private final int[] pattern;
-    /** For each bracket that begins a class, where the class ends; else {@link #NONE}. */
+    /** For each bracket that opens a class, the index at which the class ends; otherwise {@link #NONE}. */
     private final int[] classEnds;
 
     private NamePattern(int[] pattern) {
@@ -22,7 +23,11 @@ final class NamePattern {
         for (int i = 0; i < pattern.length; i++) classEnds[i] = pattern[i] == '[' ? classEnd(i) : NONE;
     }
 
-    /** @throws HttpException 400 if it is too long */
+    /**
+     * Parses a pattern.
+     *
+     * @throws HttpException 400 if it is too long
+     */
     static NamePattern of(String text) {
         if (text.length() <= MOST_CHARACTERS) return new NamePattern(text.codePoints().toArray());
         throw new HttpException(400, "name pattern must be at most " + MOST_CHARACTERS + " characters, got " + text.length());
@@ -42,7 +47,7 @@ final class NamePattern {
                 at = next(at);
                 in++;
             } else if (star != NONE) {
-                // Backtracks: the last star matches one character more.
+                // Backtrack: let the last star match one more character.
                 at = star + 1;
                 in = ++starredUpTo;
             } else {
@@ -53,7 +58,7 @@ final class NamePattern {
         return at == pattern.length;
     }
 
-    /** The literal prefix of all matching names. */
+    /** Returns the literal prefix shared by all matching names. */
     String prefix() {
         int end = 0;
         while (end < pattern.length && "*?[\\".indexOf(pattern[end]) < 0) end++;
@@ -74,7 +79,7 @@ final class NamePattern {
         return pattern[at] == '[' && classEnds[at] != NONE ? classEnds[at] + 1 : at + 1;
     }
 
-    /** Index of the closing bracket; a class has at least one character. */
+    /** Returns the index of the closing bracket. A class has at least one character. */
     private int classEnd(int at) {
         int from = at + 1;
         if (from < pattern.length && pattern[from] == '^') from++;

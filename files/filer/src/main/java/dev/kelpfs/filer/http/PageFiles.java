@@ -3,7 +3,7 @@ package dev.kelpfs.filer.http;
 import dev.kelpfs.http.Routes;
 import dev.kelpfs.serving.ResourceFile;
 
-/** Style sheet, script and icon of the HTML pages. */
+/** The stylesheet, script and icon for the HTML pages. */
 final class PageFiles {
     static final String STYLE = "/seaweedfsstatic/listing.css";
     static final String SCRIPT = "/seaweedfsstatic/listing.js";

@@ -25,9 +25,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/** Handles the forms of HTML listings, then shows the listing again. */
+/** Handles form submissions from HTML listings, then redirects back to the listing. */
 final class PageForms {
-    /** Query parameter of all forms. */
+    /** The query parameter that marks a form submission. */
     static final String PARAMETER = "page";
 
     private static final int MAX_BYTES = 64 << 10;
@@ -49,7 +49,7 @@ final class PageForms {
         this.deletesDirectories = deletesDirectories;
     }
 
-    /** The value of the attribute {@code action} of the forms of a directory listing. */
+    /** Returns the {@code action} attribute for the forms in a directory listing. */
     static String action(EntryPath directory) {
         return address(directory) + "?" + PARAMETER;
     }
@@ -84,7 +84,7 @@ final class PageForms {
                 tokens.requireReplaceable(target);
                 names.requireNoVersions(path);
                 names.requireNoVersions(target);
-                // Nobody who types a name sees that another file has it.
+                // Never overwrite: a user typing a name cannot see that it is already taken.
                 names.rename(path, target, new RenameOptions(false, true, Precondition.NONE, Origin.HERE));
             }
             case "delete" -> {

@@ -7,8 +7,8 @@ import dev.kelpfs.http.HttpException;
 import dev.kelpfs.wire.filer.Entry;
 
 /**
- * Checks requests that append to an existing file or write over a part of it. Its time to live, permissions and encoding stay, so a
- * request that names others is refused. Pure.
+ * Validates requests that append to an existing file or overwrite a range of it. The file keeps its TTL, permissions
+ * and encoding, so a request that specifies different values is rejected. Stateless.
  *
  * <p>Source: docs/protocol/filer-http.md, Storing a file.
  */
@@ -17,7 +17,11 @@ final class PartialWrites {
 
     private PartialWrites() {}
 
-    /** @throws HttpException 400 if the request asks for something that the file does not have */
+    /**
+     * Checks a partial write against the existing file.
+     *
+     * @throws HttpException 400 if the request specifies attributes that differ from the file's
+     */
     static void require(Entry current, UploadMetadata file, UploadOptions options) {
         requirePlain(current);
         Ttl kept = Ttl.covering(Math.max(0, current.getAttributes().getTtlSec()));
@@ -32,9 +36,9 @@ final class PartialWrites {
     }
 
     /**
-     * Checks a file whose data is read or changed as it is stored.
+     * Checks that a file's stored data can be read or modified directly.
      *
-     * @throws HttpException 400 if the S3 gateway has encrypted it, because only that gateway can read it
+     * @throws HttpException 400 if it was encrypted by the S3 gateway, which alone can read it
      */
     static void requirePlain(Entry file) {
         if (!EntryContent.isEncryptedByGateway(file)) return;

@@ -6,20 +6,24 @@ import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a stream up to its end or first error. An error ends this stream normally; {@link #failure} has the reason. For
- * uploads that keep the bytes received so far.
+ * Reads a stream up to its end or first error. An error is reported as a normal end of stream, with the cause available
+ * from {@link #failure}. Used for uploads that keep the bytes received so far.
  */
 final class PrefixInputStream extends FilterInputStream {
     private long left;
     private @Nullable IOException failure;
 
-    /** @param most maximum number of bytes */
+    /**
+     * Wraps a stream.
+     *
+     * @param maxBytes the maximum number of bytes to read
+     */
     PrefixInputStream(InputStream in, long most) {
         super(in);
         this.left = most;
     }
 
-    /** Why the stream ended early; null if it did not. */
+    /** Returns the reason the stream ended early, or null if it did not. */
     @Nullable IOException failure() {
         return failure;
     }

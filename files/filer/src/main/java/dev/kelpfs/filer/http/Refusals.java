@@ -8,7 +8,7 @@ import dev.kelpfs.http.RequestBodyException;
 import java.io.IOException;
 
 /**
- * Converts errors of the namespace into HTTP responses.
+ * Maps namespace errors to HTTP responses.
  *
  * <p>Source: docs/protocol/filer-http.md, Errors.
  */
@@ -30,7 +30,10 @@ final class Refusals {
         return new HttpException(status, String.valueOf(refused.getMessage()));
     }
 
-    /** Passes errors of the cluster, and of the database that stores the entries, on to the client. 503 has a {@code Retry-After}. */
+    /**
+     * Maps cluster and metadata store errors to HTTP errors that expose their message. A 503 includes
+     * {@code Retry-After}.
+     */
     static Throwable explained(Throwable failure) {
         return switch (failure) {
             case KelpException said -> new HttpException(
@@ -46,7 +49,10 @@ final class Refusals {
         };
     }
 
-    /** The same for a read, but without addresses of servers: readers may be strangers. The log has the whole message. */
+    /**
+     * Like {@link #explained}, but for reads. Omits server addresses because readers may be untrusted; the full message
+     * is logged.
+     */
     static Throwable explainedToReaders(Throwable failure) {
         if (failure instanceof ConflictingStateException state) return new HttpException(409, String.valueOf(state.getMessage()));
         if (!(failure instanceof KelpException said)) return failure;
@@ -57,7 +63,7 @@ final class Refusals {
                 : new HttpException(500, "failed to read the file data; see the filer log for details");
     }
 
-    /** The same for a move or copy; impossible requests get 400. */
+    /** Like {@link #of}, but for a move or copy, where invalid requests map to 400. */
     static HttpException ofMove(NamespaceException refused) {
         return switch (refused.reason()) {
             case NOT_FOUND, IS_DIRECTORY, IS_FILE, NOT_EMPTY, INVALID -> new HttpException(400, String.valueOf(refused.getMessage()));

@@ -13,15 +13,15 @@ import io.netty.handler.codec.http.HttpHeaders;
 import java.util.Optional;
 
 /**
- * The conditions of a request that changes a file: {@code If-Match}, {@code If-None-Match} and {@code If-Unmodified-Since}, which are
- * about the file at the path of the request.
+ * The preconditions of a request that modifies a file: {@code If-Match}, {@code If-None-Match} and
+ * {@code If-Unmodified-Since}, all evaluated against the file at the request path.
  *
  * <p>Source: docs/protocol/filer-http.md, Storing a file; RFC 9110, section 13.
  */
 final class RequestConditions {
     private RequestConditions() {}
 
-    /** @return {@link Precondition#NONE} if the request has none */
+    /** Returns the request's preconditions, or {@link Precondition#NONE} if it has none. */
     static Precondition of(Request request, EntryPath path) {
         HttpHeaders headers = request.headers();
         boolean hasSome = headers.contains(HttpHeaderNames.IF_MATCH) || headers.contains(HttpHeaderNames.IF_NONE_MATCH)
@@ -30,7 +30,7 @@ final class RequestConditions {
     }
 
     private static void require(Request request, EntryPath path, Optional<Entry> current) throws NamespaceException {
-        // A file without a digest gets an empty tag, because {@code *} only requires that it exists.
+        // A file without a digest gets an empty ETag, because {@code *} only requires that it exists.
         String tag = current.map(entry -> "\"" + EntryContent.etag(entry).orElse("") + "\"").orElse("");
         long modified = current.map(entry -> entry.getAttributes().getMtime()).orElse(0L);
         if (Preconditions.check(request, tag, modified) != Preconditions.Outcome.PROCEED) {

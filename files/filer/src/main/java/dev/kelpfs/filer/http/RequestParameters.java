@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The query parameters of requests that change something. A parameter that another kind of request knows is refused, because it would
- * have no effect: a copy with {@code ttl=1d} would be kept for ever. Other parameters are allowed. Pure.
+ * The query parameters of mutating requests. A parameter that belongs to a different kind of request is rejected
+ * because it would be silently ignored; for example, a copy with {@code ttl=1d} would never expire. Unknown parameters
+ * are allowed.
  *
  * <p>Source: docs/protocol/filer-http.md, Storing a file, Moving, Copying, Deleting.
  */
@@ -35,11 +36,15 @@ enum RequestParameters {
         this.names = names;
     }
 
-    /** @throws HttpException 400 if a parameter would have no effect */
+    /**
+     * Validates the request's parameters.
+     *
+     * @throws HttpException 400 if a parameter would have no effect
+     */
     void require(Request request) {
         if (request.rawQuery().isEmpty()) return;
         ALL.require(request);
-        // What only places or describes data does no harm beside a deletion.
+        // Parameters that only place or describe data are harmless on a delete.
         if (this == DELETION) return;
         for (RequestParameters other : List.of(UPLOAD, MOVE, COPY)) {
             for (String name : other.names) {

@@ -9,22 +9,31 @@ import java.util.Locale;
 /**
  * The path in a request URL.
  *
- * @param isDirectory whether it ends with a slash, so that uploads go below it
+ * @param isDirectory whether it has a trailing slash, in which case uploads are stored beneath it
  */
 record RequestPath(EntryPath path, boolean isDirectory) {
     private static final char REPLACEMENT = '\ufffd';
     private static final String REPLACEMENT_ENCODED = "%EF%BF%BD";
 
-    /** @throws HttpException 414 for a name or path that is too long, 400 for an invalid one */
+    /**
+     * Parses the path of a request.
+     *
+     * @throws HttpException 414 if a name or the path is too long, 400 if it is invalid
+     */
     static RequestPath of(Request request) {
         String path = request.path();
-        // Decoding replaces invalid UTF-8 by this character. It is valid only if the request has it encoded.
+        // Decoding replaces invalid UTF-8 with this character, so it is valid only if the request encoded it
+        // explicitly.
         boolean hasOtherBytes = path.indexOf(REPLACEMENT) >= 0 && !request.rawPath().toUpperCase(Locale.ROOT).contains(REPLACEMENT_ENCODED);
         if (hasOtherBytes) throw new HttpException(400, "path is not valid UTF-8");
         return new RequestPath(pathOf(path), path.endsWith("/"));
     }
 
-    /** @throws HttpException as {@link #of} */
+    /**
+     * Parses a path.
+     *
+     * @throws HttpException under the same conditions as {@link #of}
+     */
     static EntryPath pathOf(String text) {
         try {
             return EntryPath.parse(text);
@@ -33,7 +42,11 @@ record RequestPath(EntryPath path, boolean isDirectory) {
         }
     }
 
-    /** @throws HttpException as {@link #of} */
+    /**
+     * Returns the path of a child entry.
+     *
+     * @throws HttpException under the same conditions as {@link #of}
+     */
     EntryPath child(String name) {
         try {
             return path.child(name);

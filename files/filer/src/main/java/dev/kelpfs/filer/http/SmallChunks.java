@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Merges the small chunks at the end of a file after many appends, by storing them again as large ones. The content
- * does not change. If the file is changed meanwhile, the merge is dropped until the next append.
+ * Merges the small chunks that accumulate at the end of a file after many appends by rewriting them as large chunks.
+ * The content is unchanged. If the file is modified concurrently, the merge is abandoned until the next append.
  *
  * <p>Source: docs/protocol/filer-http.md, Storing a file.
  */
@@ -58,9 +58,9 @@ final class SmallChunks {
     }
 
     /**
-     * Offset of the first small chunk, if there are very many. Pure.
+     * Returns the offset of the first small chunk, if there are enough of them to merge.
      *
-     * @param chunkBytes chunks below half of this are small
+     * @param chunkBytes chunks below half this size count as small
      */
     static OptionalLong firstToMerge(List<FileChunk> chunks, int chunkBytes) {
         if (chunks.size() < FEWEST) return OptionalLong.empty();
@@ -82,7 +82,7 @@ final class SmallChunks {
         };
         WriteOptions options = WriteOptions.DEFAULT.withSameContent().onlyIf(isOnlyLonger);
         try (InputStream in = reader.open(file.getChunksList(), from, end - from)) {
-            // The new chunks hide the old ones, which are dropped.
+            // The new chunks shadow the old ones, which are then dropped.
             files.write(
                     path, in, WriteTerms.of(file.getAttributes().getMime(), end - from).at(from).withTtl(ttl), joined -> joined,
                     joined -> names.edit(

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * HTTP headers that are stored with a file, as extended attributes of its entry, and sent with it. Pure.
+ * HTTP headers that are stored as extended attributes of a file's entry and returned with the file. Stateless.
  *
  * <p>Source: docs/protocol/filer-http.md, Stored headers.
  */
@@ -27,7 +27,7 @@ final class StoredHeaders {
 
     private StoredHeaders() {}
 
-    /** The headers of a request that are stored with the file. */
+    /** Returns the request headers to store with the file. */
     static Map<String, ByteString> of(Request request) {
         Map<String, ByteString> kept = new HashMap<>(tags(request));
         for (String name : KEPT) request.header(name).ifPresent(value -> kept.put(name, bytes(value)));
@@ -35,19 +35,19 @@ final class StoredHeaders {
         return kept;
     }
 
-    /** Only the headers with the prefix {@code Seaweed-}. */
+    /** Returns only the headers with the {@code Seaweed-} prefix. */
     static Map<String, ByteString> tags(Request request) {
         Map<String, ByteString> tags = new HashMap<>();
         UserMetadata.of(request.headers()).forEach((name, value) -> tags.put(UserMetadata.PREFIX + name, ByteString.copyFromUtf8(value)));
         return tags;
     }
 
-    /** Whether an attribute is a tag of users, and not a setting of an S3 gateway, whose names begin alike. */
+    /** Returns whether an attribute is a user tag rather than an S3 gateway attribute, which shares the prefix. */
     static boolean isTag(String name) {
         return name.startsWith(UserMetadata.PREFIX) && !name.startsWith(GATEWAY_PREFIX);
     }
 
-    /** Whether an extended attribute is sent as a header. */
+    /** Returns whether an extended attribute is sent as a response header. */
     static boolean isHeader(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         boolean internal = lower.startsWith("xattr-") || lower.startsWith("x-seaweedfs-") || lower.startsWith("kelp-")

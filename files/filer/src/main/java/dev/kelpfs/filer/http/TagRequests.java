@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Adds and removes the {@code Seaweed-} headers of a file or directory, without its content.
+ * Adds and removes the {@code Seaweed-} headers of a file or directory without touching its content.
  *
  * <p>Source: docs/protocol/filer-http.md, Tags.
  */
@@ -44,7 +44,7 @@ final class TagRequests {
         return Response.of(202);
     }
 
-    /** Removes the tags that the parameter names, or all if it names none. */
+    /** Removes the tags listed in the parameter, or all tags if it is empty. */
     Response delete(Request request) throws IOException {
         List<String> wanted = Arrays.stream(request.parameter(PARAMETER).orElse("").split(","))
                 .map(String::strip).filter(name -> !name.isEmpty()).map(name -> UserMetadata.canonicalName("Seaweed-" + name)).toList();
@@ -61,13 +61,17 @@ final class TagRequests {
         return Response.of(changed ? 202 : 200);
     }
 
-    /** Changes an existing entry. */
+    /** Transforms an existing entry. */
     @FunctionalInterface
     private interface Change {
         Entry of(Entry entry);
     }
 
-    /** @return false if that changes nothing */
+    /**
+     * Applies a change to the entry.
+     *
+     * @return false if nothing changed
+     */
     private boolean edit(Request request, Change change) throws IOException {
         EntryPath path = RequestPath.of(request).path();
         EntryEdit edit = current -> change.of(current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path)));

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 
-/** Writes text to the body of a response, buffered. For one thread. */
+/** Writes buffered text to a response body. Not thread-safe. */
 final class TextSink {
     private static final int PIECE_CHARS = 16 << 10;
 

@@ -13,8 +13,8 @@ import dev.kelpfs.serving.RequestToken;
 import java.util.List;
 
 /**
- * Verifies the tokens (JWT) of requests: a token must allow the method and all paths of the request. Without a key, no
- * tokens are required, but directories with secrets are closed: they are used over gRPC.
+ * Verifies request tokens (JWT). A token must allow the request's method and all its paths. If no key is configured,
+ * tokens are not required, but secret directories are then accessible only over gRPC.
  *
  * <p>Source: docs/protocol/filer-http.md, Tokens.
  */
@@ -29,8 +29,10 @@ final class TokenGuard {
     }
 
     /**
-     * @param paths that the request reads or changes
-     * @throws HttpException 401 without a valid token
+     * Verifies the request's token.
+     *
+     * @param paths the paths that the request reads or modifies
+     * @throws HttpException 401 if there is no valid token
      */
     void require(Request request, List<EntryPath> paths) {
         TokenKey key = request.isRead() ? access.filerReads() : access.filerWrites();
@@ -43,10 +45,9 @@ final class TokenGuard {
     }
 
     /**
-     * Checks a request for a single chunk: accepts tokens of the filer, and tokens of the volume servers for this
-     * chunk.
+     * Authorizes a single-chunk request, accepting either a filer token or a volume server token for that chunk.
      *
-     * @throws HttpException 401 without a valid token
+     * @throws HttpException 401 if there is no valid token
      */
     void requireChunk(Request request, FileId chunk) {
         TokenKey key = request.isRead() ? access.volumeReads() : access.volumeWrites();
@@ -57,16 +58,16 @@ final class TokenGuard {
     /**
      * Checks that a path may be read.
      *
-     * @throws HttpException 403 if it is in a directory with secrets and reads need no token
+     * @throws HttpException 403 if it is in a secret directory and reads are unauthenticated
      */
     void requireReadable(EntryPath path) {
         if (SecretDirectories.hold(path)) requireKey(access.filerReads(), "read", "jwt.filer_signing.read.key");
     }
 
     /**
-     * Checks that something may be made at a path, or changed there without being replaced.
+     * Checks that an entry may be created at a path or modified in place.
      *
-     * @throws HttpException 403 if it is in a directory with secrets and changes need no token
+     * @throws HttpException 403 if it is in a secret directory and writes are unauthenticated
      */
     void requireEditable(EntryPath path) {
         if (SecretDirectories.hold(path)) requireKey(access.filerWrites(), "changed", "jwt.filer_signing.key");
@@ -75,18 +76,21 @@ final class TokenGuard {
     /**
      * Checks that a path may be replaced, deleted or moved.
      *
-     * @throws HttpException 403 if it is in a directory with secrets, or is a parent of one, and changes need no token
+     * @throws HttpException 403 if it is in or above a secret directory and writes are unauthenticated
      */
     void requireReplaceable(EntryPath path) {
         if (SecretDirectories.hold(path) || holdsSecrets(path)) requireKey(access.filerWrites(), "changed", "jwt.filer_signing.key");
     }
 
-    /** Checks that a path may be moved or copied, after which everybody could read it; throws as {@link #requireReadable}. */
+    /**
+     * Checks that a path may be moved or copied, which could make it publicly readable. Throws like
+     * {@link #requireReadable}.
+     */
     void requireReadableWithAllBelow(EntryPath path) {
         if (SecretDirectories.hold(path) || holdsSecrets(path)) requireKey(access.filerReads(), "read", "jwt.filer_signing.read.key");
     }
 
-    /** Not for the root, which is never changed itself. */
+    /** Returns whether a secret directory lies below the path. Excludes the root, which is never modified itself. */
     private static boolean holdsSecrets(EntryPath path) {
         return !path.isRoot() && !SecretDirectories.below(path).isEmpty();
     }
@@ -102,7 +106,7 @@ final class TokenGuard {
                 EntryPath prefix = EntryPath.parse(text);
                 if (prefix.isRoot() || path.equals(prefix) || path.isBelow(prefix)) return true;
             } catch (EntryPathException noPath) {
-                // An invalid token allows nothing.
+                // An invalid prefix grants nothing.
             }
         }
         return false;

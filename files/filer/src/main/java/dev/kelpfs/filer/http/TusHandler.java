@@ -19,7 +19,8 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
- * Resumable uploads by the TUS protocol, version 1.0.0, with the extensions creation, creation-with-upload, termination and concatenation.
+ * Implements resumable uploads with TUS protocol 1.0.0 and its creation, creation-with-upload, termination and
+ * concatenation extensions.
  *
  * <p>Source: docs/protocol/filer-http.md, Resumable uploads; https://tus.io/protocols/resumable-upload.
  */
@@ -50,7 +51,7 @@ final class TusHandler {
         this.random = random;
     }
 
-    /** Handles all requests, and errors too, because every response must have the protocol version. */
+    /** Handles a request, including its errors, because every response must carry the protocol version. */
     Response respond(Request request) {
         try {
             return dispatch(request).header(RESUMABLE, TusHeaders.VERSION);
@@ -73,7 +74,7 @@ final class TusHandler {
     private Response dispatch(Request request) throws NamespaceException, IOException {
         boolean isUpload = request.path().startsWith(uploadBase);
         String method = request.method().name();
-        // Browsers ask this before a page of another site continues its upload.
+        // Browsers send a preflight request before a cross-origin page resumes its upload.
         boolean isPreflight = request.header(HttpHeaderNames.ACCESS_CONTROL_REQUEST_METHOD).isPresent();
         if (method.equals("OPTIONS") && (!isUpload || isPreflight)) return capabilities();
         if (!request.header(RESUMABLE).orElse("").equals(TusHeaders.VERSION)) {
@@ -126,7 +127,10 @@ final class TusHandler {
         return hasData ? created.header(OFFSET, Long.toString(offset)) : created;
     }
 
-    /** The path of the new file. After a slash at the end, its name is in {@code Upload-Metadata}. */
+    /**
+     * Returns the path of the new file. If the request path has a trailing slash, the name comes from
+     * {@code Upload-Metadata}.
+     */
     private EntryPath target(Request request) {
         String path = request.path().substring(base.length());
         EntryPath target = RequestPath.pathOf(path);
@@ -136,7 +140,7 @@ final class TusHandler {
         throw new HttpException(400, "missing file name; append it to the path or set filename in Upload-Metadata");
     }
 
-    /** The target may change until the upload is complete. */
+    /** Rejects preconditions, because the target may change before the upload completes. */
     private static void requireNoConditions(Request request, EntryPath target) {
         if (RequestConditions.of(request, target) == Precondition.NONE) return;
         throw new HttpException(400, "resumable uploads do not support preconditions such as If-Match; nothing was stored");
@@ -149,7 +153,7 @@ final class TusHandler {
         }
     }
 
-    /** Concatenates partial uploads, given by their URLs, to one file. */
+    /** Concatenates the partial uploads at the given URLs into one file. */
     private void join(Request request, EntryPath target, String addresses) throws NamespaceException, IOException {
         if (request.contentLength() != 0) throw new HttpException(403, "a final upload must not have a body");
         List<EntryPath> parts = new ArrayList<>();

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.OptionalLong;
 
-/** Reads the headers of the TUS protocol. Pure. Source: https://tus.io/protocols/resumable-upload, version 1.0.0. */
+/** Parses TUS protocol headers. Stateless. Source: https://tus.io/protocols/resumable-upload, version 1.0.0. */
 final class TusHeaders {
     static final String VERSION = "1.0.0";
     static final String CONTENT_TYPE = "application/offset+octet-stream";
@@ -15,7 +15,11 @@ final class TusHeaders {
 
     private TusHeaders() {}
 
-    /** The number in a header; empty without that header. @throws HttpException 400 if it is negative or not a number */
+    /**
+     * Returns the numeric value of a header, or empty if the header is absent.
+     *
+     * @throws HttpException 400 if it is negative or not a number
+     */
     static OptionalLong number(Request request, String header) {
         String text = request.header(header).orElse("");
         if (text.isEmpty()) return OptionalLong.empty();
@@ -23,21 +27,21 @@ final class TusHeaders {
             long value = Long.parseLong(text);
             if (value >= 0) return OptionalLong.of(value);
         } catch (NumberFormatException noNumber) {
-            // Refused below, like a negative one.
+            // Rejected below, like a negative value.
         }
         throw new HttpException(400, header + " must be a number of bytes, got \"" + text + "\"");
     }
 
-    /** The media type of the file; empty if it is not sent. */
+    /** Returns the file's media type, or an empty string if none was sent. */
     static String mime(Request request) {
         return metadata(request, TYPE_OF_FILE);
     }
 
     /**
-     * A value in {@code Upload-Metadata}, which is a list of keys with values in base64.
+     * Returns a value from {@code Upload-Metadata}, which is a list of keys with Base64 values.
      *
-     * @return empty if it has none
-     * @throws HttpException 400 if the value is no base64
+     * @return an empty string if the key is absent
+     * @throws HttpException 400 if the value is not valid Base64
      */
     static String metadata(Request request, String key) {
         for (String pair : request.header("Upload-Metadata").orElse("").split(",")) {

@@ -9,15 +9,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The state of a resumable upload. Until it is complete, the upload is a hidden file with the bytes received so far;
- * this state is in its extended attributes.
+ * The state of a resumable upload. Until complete, an upload is a hidden file containing the bytes received so far,
+ * with this state in its extended attributes.
  *
- * @param target path of the resulting file
- * @param bytes announced length
- * @param mime type of the file; empty if it is not known
- * @param ttl TTL of the file
- * @param headers to store with the file, by the name of the extended attribute
- * @param isPartial whether it will be concatenated with others
+ * @param target the path of the resulting file
+ * @param bytes the declared length
+ * @param mime the file's media type, or empty if unknown
+ * @param ttl the file's TTL
+ * @param headers headers to store with the file, keyed by extended attribute name
+ * @param isPartial whether it will be concatenated with other uploads
  */
 record TusUpload(EntryPath target, long bytes, String mime, Ttl ttl, Map<String, ByteString> headers, boolean isPartial) {
     static final EntryPath DIRECTORY = EntryPath.parse("/.uploads.tus");
@@ -43,12 +43,12 @@ record TusUpload(EntryPath target, long bytes, String mime, Ttl ttl, Map<String,
         return entry.containsExtended(TARGET) && entry.containsExtended(BYTES);
     }
 
-    /** The number of bytes received. */
+    /** Returns the number of bytes received. */
     static long offset(Entry entry) {
         return EntryContent.size(entry);
     }
 
-    /** The state as extended attributes. */
+    /** Returns the state encoded as extended attributes. */
     Map<String, ByteString> attributes() {
         Map<String, ByteString> attributes = new HashMap<>();
         attributes.put(TARGET, ByteString.copyFromUtf8(target.toString()));

@@ -26,12 +26,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Stores resumable uploads: creates them, appends data, and turns complete ones into files. Acknowledged bytes survive
- * a crash. Uploads without new data for some time are deleted when a new one starts. Safe for all threads.
+ * Stores resumable uploads: creates them, appends data, and turns completed ones into files. Acknowledged bytes survive
+ * a crash. Idle uploads are deleted when a new upload starts. Thread-safe.
  */
 final class TusUploads {
     private static final int FILE_MODE = 0644;
-    /** Bytes between two commits; at most these are lost if the filer crashes. */
+    /** Bytes per commit, which bounds the data lost if the filer crashes. */
     private static final long STEP_BYTES = 64 << 20;
     private static final Duration BETWEEN_SWEEPS = Duration.ofHours(1);
 
@@ -67,10 +67,10 @@ final class TusUploads {
     }
 
     /**
-     * Appends up to {@code bytes} bytes of a stream.
+     * Appends up to {@code bytes} bytes from a stream.
      *
-     * @return the number of bytes received so far
-     * @throws IOException if the stream failed; the bytes before were appended
+     * @return the total number of bytes received so far
+     * @throws IOException if the stream failed; the bytes read before the failure were appended
      */
     long append(EntryPath path, TusUpload upload, long offset, long bytes, InputStream in) throws NamespaceException, IOException {
         long position = offset;
@@ -100,7 +100,7 @@ final class TusUploads {
                 WriteOptions.DEFAULT.onlyIf(fits));
     }
 
-    /** Concatenates complete uploads to one file and deletes them, atomically. */
+    /** Atomically concatenates completed uploads into one file and deletes them. */
     void complete(List<EntryPath> uploads, TusUpload file) throws NamespaceException, IOException {
         List<EntryPath> touched = new ArrayList<>(uploads);
         touched.add(file.target());
@@ -123,7 +123,7 @@ final class TusUploads {
         folding.written(file.target(), written);
     }
 
-    /** The time to live of the file begins with that of its first data. */
+    /** Backdates the file's creation time, because its TTL must start with that of its oldest data. */
     private Entry created(Entry file, long seconds) throws NamespaceException {
         Entry made = file.toBuilder().setAttributes(file.getAttributes().toBuilder().setCrtime(seconds)).build();
         if (!Expiry.isExpired(made, clock.instant().getEpochSecond())) return made;

@@ -5,9 +5,9 @@ import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.Request;
 import java.time.Duration;
 
-/** Holds requests with a body back while too many of them are in flight. Safe for all threads. */
+/** Throttles requests with a body while too many are in flight. Thread-safe. */
 final class UploadLimits {
-    /** Long, because most clients give up an upload that is refused. A client that leaves ends its wait. */
+    /** Generous, because most clients abandon a rejected upload. The wait ends early if the client disconnects. */
     private static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
     private final InFlightLimiter uploads;
@@ -16,7 +16,7 @@ final class UploadLimits {
         uploads = new InFlightLimiter(limits.uploadBytes(), limits.uploads(), MAX_WAIT, () -> { });
     }
 
-    /** The same handler, which receives uploads as soon as the limits allow it. */
+    /** Wraps a handler so that it receives uploads only once the limits allow. */
     BlockingHandler limiting(BlockingHandler handler) {
         if (!uploads.isLimited()) return handler;
         return request -> {

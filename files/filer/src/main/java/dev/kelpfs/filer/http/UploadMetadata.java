@@ -16,31 +16,31 @@ import java.util.Map;
 /**
  * The metadata of an uploaded file.
  *
- * @param mime media type; empty if unknown
- * @param md5 required digest of the content; empty for none
- * @param headers headers to store with the file, by the name of the extended attribute
+ * @param mime the media type, or empty if unknown
+ * @param md5 the expected content digest, or empty if none
+ * @param headers headers to store with the file, keyed by extended attribute name
  */
 record UploadMetadata(String mime, ByteString md5, Map<String, ByteString> headers) {
-    /** A file without metadata. */
+    /** Empty metadata. */
     static final UploadMetadata UNKNOWN = new UploadMetadata("", ByteString.EMPTY, Map.of());
 
     private static final String OCTET_STREAM = "application/octet-stream";
-    /** The type that curl and wget send by default; treated as unknown. */
+    /** The default type sent by curl and wget, which is treated as unknown. */
     private static final String DEFAULT_OF_CLIENTS = "application/x-www-form-urlencoded";
     private static final int MD5_BYTES = 16;
 
-    /** Metadata of a file that is the whole body. */
+    /** Returns the metadata of a file sent as the entire request body. */
     static UploadMetadata ofBody(Request request) {
         return of(
                 request, request.header(HttpHeaderNames.CONTENT_TYPE).orElse(""),
                 request.header(HttpHeaderNames.CONTENT_ENCODING).orElse(""), request.header(HttpHeaderNames.CONTENT_MD5).orElse(""));
     }
 
-    /** Metadata of a file in a form. */
+    /** Returns the metadata of a file sent in a form. */
     static UploadMetadata ofPart(Request request, PartHeaders part) {
         FileFormRules.requireNoMetadata(part);
         String md5 = part.contentMd5().or(() -> request.header(HttpHeaderNames.CONTENT_MD5)).orElse("");
-        // The form itself was read without decoding, so the header of the request means the file, too.
+        // The form was read without decoding, so the request's header also applies to the file.
         String encoding = part.contentEncoding().or(() -> request.header(HttpHeaderNames.CONTENT_ENCODING)).orElse("");
         return of(request, part.contentType().orElse(""), encoding, md5);
     }
@@ -53,20 +53,24 @@ record UploadMetadata(String mime, ByteString md5, Map<String, ByteString> heade
         return new UploadMetadata(unknown ? "" : HeaderText.fromWire(type), digest(md5), headers);
     }
 
-    /** @throws HttpException 400 if the content does not have the required digest */
+    /**
+     * Verifies the content digest.
+     *
+     * @throws HttpException 400 on a mismatch
+     */
     void check(ByteString received) {
         if (md5.isEmpty() || md5.equals(received)) return;
         throw new HttpException(400, "Content-MD5 mismatch: expected " + hex(md5) + ", computed " + hex(received) + "; nothing was stored; retry the upload");
     }
 
-    /** Parses a digest in base64, as in HTTP, or in hex. */
+    /** Parses a digest in Base64, as specified by HTTP, or in hex. */
     private static ByteString digest(String text) {
         if (text.isEmpty()) return ByteString.EMPTY;
         try {
             byte[] digest = text.length() == 2 * MD5_BYTES ? HexFormat.of().parseHex(text) : Base64.getDecoder().decode(text);
             if (digest.length == MD5_BYTES) return ByteString.copyFrom(digest);
         } catch (IllegalArgumentException unreadable) {
-            // Refused below.
+            // Rejected below.
         }
         throw new HttpException(400, "Content-MD5 must be 16 bytes in base64 or hex, got \"" + text + "\"");
     }

@@ -15,29 +15,31 @@ import java.util.OptionalLong;
 /**
  * The query parameters of an upload.
  *
- * @param place placement of the data; empty strings leave it to the path rules
- * @param ttl TTL of the file; empty leaves it to the path rules
- * @param isSynced whether the file is synced before it is acknowledged; empty leaves it to the path rules
+ * @param place data placement; empty strings defer to the path rules
+ * @param ttl the file's TTL; empty defers to the path rules
+ * @param isSynced whether the file is synced before it is acknowledged; empty defers to the path rules
  * @param isInline whether the content is stored in the entry
- * @param chunkBytes largest chunk
- * @param mode permissions of the file; empty for {@link #DEFAULT_MODE}
+ * @param chunkBytes the maximum chunk size
+ * @param mode the file's permissions; empty for {@link #DEFAULT_MODE}
  * @param appends whether the content is appended
- * @param offset offset of the content in the file; with 0 the file is replaced
- * @param overwrites whether an existing file is replaced or changed
+ * @param offset offset of the content in the file; 0 replaces the file
+ * @param overwrites whether an existing file may be replaced or modified
  */
 record UploadOptions(
         Place place, Optional<Ttl> ttl, Optional<Boolean> isSynced, boolean isInline, int chunkBytes, Optional<Integer> mode,
         boolean appends, long offset, boolean overwrites) {
     private static final int DEFAULT_MODE = 0660;
     private static final int MAX_MODE = 0777;
-    /** 1 EiB, so that sums of sizes cannot overflow. */
+    /** 1 EiB, so that size arithmetic cannot overflow. */
     private static final long MAX_OFFSET = 1L << 60;
     private static final int MEBIBYTE = 1 << 20;
-    /** Limited because chunks are in memory while they are uploaded. */
+    /** Limited because chunks are held in memory during upload. */
     private static final int MAX_CHUNK_MEBIBYTES = 64;
 
     /**
-     * @param usualChunkBytes default chunk size
+     * Parses the parameters of a request.
+     *
+     * @param defaultChunkBytes the default chunk size
      * @throws HttpException 400 if a parameter is invalid
      */
     static UploadOptions of(Request request, int usualChunkBytes) {
@@ -58,18 +60,18 @@ record UploadOptions(
                 BooleanParameter.of(request, "overwrite").orElse(true));
     }
 
-    /** Options for a whole file without query parameters. */
+    /** Returns the options for a whole-file upload without query parameters. */
     static UploadOptions usual(int chunkBytes, Ttl ttl) {
         return new UploadOptions(
                 Place.ANY, Optional.of(ttl), Optional.empty(), false, chunkBytes, Optional.empty(), false, 0, true);
     }
 
-    /** The same options for an append, which is never stored in an entry. */
+    /** Returns these options for an append, which is never stored inline. */
     UploadOptions appending() {
         return from(0);
     }
 
-    /** The same options for a write at an offset, which is never stored in an entry. */
+    /** Returns these options for a write at an offset, which is never stored inline. */
     UploadOptions from(long start) {
         return new UploadOptions(place, ttl, isSynced, false, chunkBytes, mode, true, start, overwrites);
     }
@@ -85,9 +87,9 @@ record UploadOptions(
     }
 
     /**
-     * What the request says about the content of the file.
+     * Returns the content write parameters that the request specifies.
      *
-     * @param expectedBytes maximum length of the content; -1 if unknown
+     * @param expectedBytes the maximum content length, or -1 if unknown
      */
     WriteTerms terms(String mime, long expectedBytes) {
         WriteTerms terms = WriteTerms.of(mime, expectedBytes).at(offset).placed(place).withSync(isSynced).withChunksOf(chunkBytes)
@@ -95,7 +97,7 @@ record UploadOptions(
         return ttl.map(terms::withTtl).orElse(terms);
     }
 
-    /** Whether an existing file keeps some of its content. */
+    /** Returns whether this is a partial write that keeps some of the existing content. */
     boolean changesPart() {
         return appends || offset > 0;
     }
@@ -104,12 +106,12 @@ record UploadOptions(
         return mode.orElse(DEFAULT_MODE);
     }
 
-    /** The permissions of a new directory. */
+    /** Returns the permissions for a new directory. */
     int directoryPermissions() {
         return mode.orElse(DEFAULT_MODE | EntryMode.SEARCHABLE);
     }
 
-    /** The TTL in seconds; 0 if the request has none. */
+    /** Returns the TTL in seconds, or 0 if the request has none. */
     int ttlSeconds() {
         return ttl.map(time -> (int) Math.min(Integer.MAX_VALUE, time.duration().toSeconds())).orElse(0);
     }
@@ -129,7 +131,7 @@ record UploadOptions(
         throw new HttpException(400, "ttl must be at most 68 years, got \"" + text + "\"; omit it to keep the file indefinitely");
     }
 
-    /** A misspelt {@code append} would replace the whole file. */
+    /** Parses {@code op} strictly, because a mistyped {@code append} would replace the whole file. */
     private static boolean isAppend(String operation) {
         if (operation.isEmpty()) return false;
         if (operation.equals("append")) return true;
@@ -142,7 +144,7 @@ record UploadOptions(
             long offset = Long.parseLong(text);
             if (offset >= 0 && offset <= MAX_OFFSET) return OptionalLong.of(offset);
         } catch (NumberFormatException noNumber) {
-            // Refused below, like a negative one.
+            // Rejected below, like a negative value.
         }
         throw new HttpException(400, "offset must be a number of bytes from 0 to " + MAX_OFFSET + ", got \"" + text + "\"");
     }
@@ -153,7 +155,7 @@ record UploadOptions(
             if (mebibytes == 0) return defaultBytes;
             if (mebibytes > 0) return Math.min(mebibytes, MAX_CHUNK_MEBIBYTES) * MEBIBYTE;
         } catch (NumberFormatException noNumber) {
-            // Refused below, like a negative one.
+            // Rejected below, like a negative value.
         }
         throw new HttpException(400, "maxMB must be a chunk size in MiB, got \"" + text + "\"");
     }
@@ -165,7 +167,7 @@ record UploadOptions(
             int mode = Integer.parseInt(text, 8);
             if (mode >= 0 && mode <= MAX_MODE) return Optional.of(mode);
         } catch (NumberFormatException noNumber) {
-            // Refused below, like one that is too large.
+            // Rejected below, like an out-of-range value.
         }
         throw new HttpException(400, "mode must be an octal number from 0 to 777, got \"" + text + "\"");
     }

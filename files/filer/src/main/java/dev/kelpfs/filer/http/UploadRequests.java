@@ -35,8 +35,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Handles uploads by PUT, where the body is the file, and by POST, where a form has one or more files; creates
- * directories.
+ * Handles PUT uploads (the body is the file), POST uploads (a form with one or more files), and directory creation.
  *
  * <p>Source: docs/protocol/filer-http.md, Storing a file.
  */
@@ -51,7 +50,7 @@ final class UploadRequests {
         this.usualChunkBytes = usualChunkBytes;
     }
 
-    /** The result for one file, for the response. */
+    /** The per-file result reported in the response. */
     private record Receipt(String name, long bytes, ByteString md5) {
         JsonObject json() {
             return new JsonObject().put("name", name).put("size", bytes);
@@ -72,10 +71,10 @@ final class UploadRequests {
     }
 
     /**
-     * The body of a PUT.
+     * Returns the body of a PUT.
      *
-     * @throws HttpException 400 if it is a form, as {@code curl -X PUT -F} sends it. A file that only has that type, but does not begin
-     *     as a form, is taken
+     * @throws HttpException 400 if it is a form, as sent by {@code curl -X PUT -F}; a file that has the form media type
+     *     but does not start like a form is accepted
      */
     private static InputStream fileIn(Request request) throws IOException {
         InputStream body = new BodyInputStream(request.body());
@@ -115,7 +114,10 @@ final class UploadRequests {
         return created(request, store(request, target, parts, options));
     }
 
-    /** A part of a file must not replace the whole one. Such uploads come from {@code curl -T file -C 100}. */
+    /**
+     * Rejects range uploads, as sent by {@code curl -T file -C 100}, because a fragment must not replace the whole
+     * file.
+     */
     private static void requireWholeFile(Request request) {
         if (!request.headers().contains(HttpHeaderNames.CONTENT_RANGE)) return;
         throw new HttpException(400, "Content-Range is not supported for uploads; nothing was stored;" + " use ?offset= to overwrite part of a file or ?op=append to append");
@@ -171,7 +173,7 @@ final class UploadRequests {
         return new Receipt(name, bytes, written.content().md5());
     }
 
-    /** Responds with the first file, as in SeaweedFS; if there are more, with a list of all. */
+    /** Responds with the first file, as SeaweedFS does, plus a list of all files if there are several. */
     private static Response created(Request request, List<Receipt> receipts) {
         Receipt first = receipts.getFirst();
         JsonObject json = first.json();

@@ -1,10 +1,10 @@
 /**
- * The HTTP interface of the filer: files and directories by their path, for browsers, curl and programs. Start at
- * {@link dev.kelpfs.filer.http.FilerRoutes}, which has the routes.
+ * The filer's HTTP interface: path-based access to files and directories for browsers, curl and applications. Start at
+ * {@link dev.kelpfs.filer.http.FilerRoutes}, which defines the routes.
  *
- * <p>Handlers run on virtual threads and are small: they parse the request, call the
- * {@link dev.kelpfs.namespace.Namespace} and read or write chunks. {@code Refusals} converts errors of the
- * namespace into statuses.
+ * <p>Handlers are thin and run on virtual threads: they parse the request, call the
+ * {@link dev.kelpfs.namespace.Namespace}, and read or write chunks. {@code FilerErrors} maps namespace errors to HTTP
+ * statuses.
  */
 @NullMarked
 package dev.kelpfs.filer.http;

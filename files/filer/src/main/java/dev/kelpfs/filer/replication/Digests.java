@@ -16,7 +16,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** Digests of directories, by which the names of two filers are compared. */
+/** Computes the directory digests used to compare the metadata of two filers. */
 public final class Digests {
     /** Receives the digests. */
     @FunctionalInterface
@@ -30,7 +30,7 @@ public final class Digests {
         this.names = names;
     }
 
-    /** Sends the digests of a directory and of all below it: depth first, by the bytes of the names. */
+    /** Emits the digests of a directory and all its descendants, depth first in byte order of the names. */
     public void of(EntryPath directory, Receiver receiver) throws NamespaceException, IOException {
         receiver.accept(digest(directory));
         names.walk(directory, new TreeVisitor() {
@@ -46,7 +46,7 @@ public final class Digests {
         });
     }
 
-    /** The digest of one directory; that of a missing one says that it has no entries. */
+    /** Returns the digest of one directory. A missing directory is treated as empty. */
     DirectoryDigest digest(EntryPath directory) throws IOException {
         MessageDigest hash = sha256();
         long[] entries = new long[1];
@@ -54,7 +54,7 @@ public final class Digests {
         out.useDeterministicSerialization();
         boolean hasEventFiles = directory.equals(StateStream.EVENT_FILES.parent());
         names.list(directory, NameRange.ALL, entry -> {
-            // They are not copied.
+            // Event files are not replicated.
             if (hasEventFiles && entry.getName().equals(StateStream.EVENT_FILES.name())) return true;
             entries[0]++;
             out.writeStringNoTag(entry.getName());

@@ -16,12 +16,12 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Copies the names of a running filer into a store, follows its changes, and compares both. What was copied stays when it is broken off.
- * For one thread.
+ * Copies a running filer's metadata into a store, follows its changes, and compares the two. Anything already copied is
+ * kept if the copy is aborted. Not thread-safe.
  */
 public final class NameCopy implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(200);
-    /** For directories that change all the time. */
+    /** Maximum number of comparison attempts for directories that change constantly. */
     private static final int COMPARISONS = 50;
 
     private final ServerAddress filer;
@@ -36,36 +36,42 @@ public final class NameCopy implements AutoCloseable {
         this.digests = new Digests(parts.names());
     }
 
-    /** Returns when everything is copied; from then on changes follow. Another thread may ask for {@link #applied} meanwhile. */
+    /**
+     * Blocks until the initial copy is complete, then keeps following changes. Another thread may call {@link #applied}
+     * in the meantime.
+     */
     public void copy() throws IOException {
         follower.copy();
         follower.start();
     }
 
-    /** Copies everything and then each change, until this is closed; waits while the filer is away. {@link #status} tells how far it is. */
+    /**
+     * Copies everything and then follows changes in the background until closed, waiting whenever the filer is
+     * unreachable. {@link #status} reports progress.
+     */
     public void follow() {
         follower.start();
     }
 
-    /** How many changes were made in the store. */
+    /** Returns the number of changes applied to the store. */
     public long applied() {
         return follower.status().getApplied();
     }
 
-    /** How far the store is behind, and what it waits for. */
+    /** Returns the store's replication lag and what it is waiting for. */
     public FollowedFiler status() {
         return follower.status();
     }
 
     /**
-     * What a comparison found.
+     * The result of a comparison.
      *
-     * @param directories that were compared
-     * @param different directories that differed each time; a directory that changes all the time may be among them
+     * @param directories the number of directories compared
+     * @param different the directories that differed on every attempt, which may include constantly changing ones
      */
     public record Comparison(long directories, List<String> different) {}
 
-    /** Compares all directories. Those that differ are compared again, because changes may be on their way. */
+    /** Compares all directories. Mismatches are rechecked, because changes may be in flight. */
     public Comparison compare() throws IOException {
         List<String> different = new ArrayList<>();
         long directories = 0;

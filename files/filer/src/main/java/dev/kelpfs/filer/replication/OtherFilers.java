@@ -15,15 +15,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The filers that the masters know.
+ * Discovers the filers registered with the masters.
  *
- * @param group of the filers; empty for those without one
+ * @param group the filer group; empty for filers without one
  */
 record OtherFilers(KelpClient masters, RpcChannels channels, String group) {
     private static final Logger LOG = LoggerFactory.getLogger(OtherFilers.class);
     private static final int SECONDS_FOR_ANSWER = 2;
 
-    /** None if no master answers. */
+    /** Returns the registered filers, or an empty list if no master responds. */
     List<ServerAddress> list() {
         ListClusterNodesRequest request = ListClusterNodesRequest.newBuilder().setClientType("filer").setFilerGroup(group).build();
         try {
@@ -35,7 +35,10 @@ record OtherFilers(KelpClient masters, RpcChannels channels, String group) {
         }
     }
 
-    /** Why a filer with this store must not serve beside the others, which have stores of their own; empty if there are none. */
+    /**
+     * Returns why a filer with this store must not serve alongside filers that have separate stores, or empty if there
+     * are none.
+     */
     Optional<String> conflict(int signature) {
         return list().stream().filter(filer -> hasOtherNames(filer, signature)).findFirst()
                 .map(filer -> "filer " + filer + " in this cluster has a separate metadata store, so neither filer would see the other's" + " files. Start all filers with the same -filerGroup to replicate between them, or give" + " this one a unique -filerGroup to run it standalone");
@@ -46,7 +49,7 @@ record OtherFilers(KelpClient masters, RpcChannels channels, String group) {
             return SeaweedFilerGrpc.newBlockingStub(channels.to(filer)).withDeadlineAfter(SECONDS_FOR_ANSWER, TimeUnit.SECONDS)
                     .getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()).getSignature() != signature;
         } catch (StatusRuntimeException away) {
-            // The masters also list filers that have just died, such as this one before it was started again.
+            // The masters also list filers that have just died, such as this one before its restart.
             return false;
         }
     }

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the changes of one other filer, on a thread of its own. The position in its log is stored here, and may be behind: states that
- * come again change nothing.
+ * Applies the changes of one peer filer on a dedicated thread. The position in the peer's log is persisted locally and
+ * may lag, which is safe because reapplying a state is idempotent.
  */
 final class PeerFollower implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerFollower.class);
@@ -46,18 +46,18 @@ final class PeerFollower implements AutoCloseable {
     private long savedNanos;
     private volatile int signature;
     private volatile ReceivedStates states;
-    /** On earlier streams. */
+    /** Number of changes applied on earlier streams. */
     private final AtomicLong appliedBefore = new AtomicLong();
     private volatile long completeNanos;
     private volatile boolean wasComplete;
-    /** When the latest mark of this stream came; 0 if none did. */
+    /** Arrival time of this stream's latest mark, or 0 if there has been none. */
     private long markTicks;
-    /** When the last message came, or was applied. */
+    /** Time at which the last message was received or applied. */
     private volatile long messageNanos;
     private volatile String problem = "not connected yet";
     private volatile boolean isRefused;
     private volatile boolean isLetIn;
-    /** Whether this filer followed the other one before the present stream. */
+    /** Whether this filer had followed the peer before the current stream. */
     private boolean isKnown;
 
     PeerFollower(ServerAddress address, Replication.Parts parts) {
@@ -92,7 +92,11 @@ final class PeerFollower implements AutoCloseable {
         }
     }
 
-    /** @return why it ended */
+    /**
+     * Follows the peer until the stream ends.
+     *
+     * @return the reason it ended
+     */
     private String tryFollow() {
         try {
             return calls.call(() -> follow(false));
@@ -107,7 +111,7 @@ final class PeerFollower implements AutoCloseable {
         }
     }
 
-    /** Gets everything that the other filer has now. Returns when it is here. */
+    /** Copies the peer's current state and blocks until it has been applied. */
     void copy() throws IOException {
         Context.CancellableContext copying = calls.withCancellation();
         Thread watch = Thread.ofVirtual().start(() -> cancelWhenSilent(copying));
@@ -126,7 +130,7 @@ final class PeerFollower implements AutoCloseable {
         }
     }
 
-    /** However much there is to copy, something comes all the time. */
+    /** Cancels the copy if the stream goes idle. Messages arrive regularly no matter how much there is to copy. */
     private void cancelWhenSilent(Context.CancellableContext copying) {
         try {
             while (parts.ticker().since(messageNanos).compareTo(MOST_SILENT) < 0) parts.ticker().sleep(RETRY);
@@ -137,8 +141,10 @@ final class PeerFollower implements AutoCloseable {
     }
 
     /**
-     * @param once whether to return as soon as everything is here that was there at the beginning
-     * @return why it ended; empty if everything is here
+     * Opens a stream to the peer and applies its messages.
+     *
+     * @param once whether to return as soon as everything that existed at the start has been applied
+     * @return the reason the stream ended, or empty once caught up
      */
     private String follow(boolean once) throws NamespaceException, IOException {
         ManagedChannel channel = parts.channels().to(address);
@@ -190,7 +196,7 @@ final class PeerFollower implements AutoCloseable {
         long position = states.apply(message);
         messageNanos = parts.ticker().nanos();
         if (message.getComplete() || message.getPassedMark()) {
-            // Without being complete, it has only what was there at the mark before.
+            // An incomplete stream only guarantees the state as of the previous mark.
             wasComplete |= message.getComplete() || markTicks != 0;
             completeNanos = message.getComplete() ? messageNanos : markTicks;
             markTicks = messageNanos;
@@ -209,25 +215,25 @@ final class PeerFollower implements AutoCloseable {
         savedNanos = parts.ticker().nanos();
     }
 
-    /** How far the changes of another filer were applied here. */
+    /** Returns the position up to which a peer's changes have been applied locally. */
     static LogPosition position(EntryStore store, int signature) throws IOException {
         return store.value(positionKey(signature)).map(LogPosition::decode).orElse(LogPosition.BEGINNING);
     }
 
-    /** Under which the position in the log of another filer is stored. */
+    /** Returns the key under which the position in a peer's log is stored. */
     static ByteString positionKey(int signature) {
         return ByteString.copyFromUtf8("kelp.followed." + Integer.toHexString(signature));
     }
 
     /**
-     * Whether the other filer goes on with this one, as it was followed before. One that is new here cannot tell whether this one was away
-     * for too long.
+     * Returns whether a previously followed peer still accepts this filer. A new peer cannot tell whether this filer
+     * was offline for too long.
      */
     boolean isLetIn() {
         return isLetIn;
     }
 
-    /** Whether the other filer goes on without this one, because it was away for too long. */
+    /** Returns whether the peer has evicted this filer for being offline too long. */
     boolean isRefused() {
         return isRefused;
     }

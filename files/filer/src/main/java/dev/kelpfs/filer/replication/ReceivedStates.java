@@ -24,9 +24,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /**
- * Applies the messages of one stream. A directory that was deleted at the other filer, but has contents here, waits until the stream is
- * complete, or has passed a mark that was made later: the contents may still be on their way out. If they stay, so does the directory, and
- * the others get it back. Used by one thread.
+ * Applies the messages of one stream. If a directory was deleted on the peer but is not empty locally, the delete is
+ * deferred until the stream is complete or has passed a later mark, because the deletes of its contents may still be in
+ * flight. If the contents remain, so does the directory, and it is restored on the other filers. Not thread-safe.
  */
 final class ReceivedStates {
     private static final int FEW = 8;
@@ -36,23 +36,31 @@ final class ReceivedStates {
     private final Supplier<ExecutorService> threads;
     private final List<PathState> deletedDirectories = new ArrayList<>();
     private final LongAdder applied = new LongAdder();
-    /** How many of the directories were there at the latest mark, and its position. */
+    /** Number of deferred directories at the latest mark; the next field holds that mark's position. */
     private int deletedBeforeMark;
     private long markNanos;
 
-    /** @param threads new ones for files that are applied together; they are closed afterwards */
+    /**
+     * Creates an applier for one stream.
+     *
+     * @param threads supplies a new executor for each batch of files applied in parallel; it is closed afterwards
+     */
     ReceivedStates(Namespace names, KnownFilers others, Supplier<ExecutorService> threads) {
         this.names = names;
         this.others = others;
         this.threads = threads;
     }
 
-    /** How many paths were changed. */
+    /** Returns the number of paths changed. */
     long applied() {
         return applied.sum();
     }
 
-    /** @return the position up to which everything is applied; 0 if that is not known */
+    /**
+     * Applies one message.
+     *
+     * @return the position up to which everything has been applied, or 0 if unknown
+     */
     long apply(PathStates message) throws NamespaceException, IOException {
         others.applying().lock();
         try {
@@ -84,7 +92,10 @@ final class ReceivedStates {
         return settledNanos;
     }
 
-    /** Files do not depend on each other, and a database outside makes many changes at a time as fast as one. */
+    /**
+     * Applies files in parallel. They are independent, and an external database commits many concurrent changes as fast
+     * as one.
+     */
     private void applyTogether(List<PathState> files) throws NamespaceException, IOException {
         if (files.size() < FEW) {
             for (PathState file : files) applyOrDefer(file);
@@ -110,7 +121,7 @@ final class ReceivedStates {
     }
 
     private void settle(List<PathState> directories) throws NamespaceException, IOException {
-        // From the bottom, because a directory can be empty only when those in it are gone.
+        // Bottom-up, because a directory can be empty only after its subdirectories are gone.
         directories.sort(Comparator.comparing(PathState::path).reversed());
         for (PathState directory : directories) {
             if (apply(directory) == PathState.Outcome.HAS_CONTENTS) names.restore(directory.path(), directory.version());

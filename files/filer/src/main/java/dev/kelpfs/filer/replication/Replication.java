@@ -27,7 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the other filers of the group: the masters say which there are. A filer without a group stands alone. Safe for all threads.
+ * Replicates from the other filers in the group, which are discovered through the masters. A filer without a group runs
+ * standalone. Thread-safe.
  */
 public final class Replication implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Replication.class);
@@ -35,24 +36,28 @@ public final class Replication implements AutoCloseable {
     private static final Duration LOOK_FOR_CONFLICTS = Duration.ofSeconds(10);
 
     /**
-     * What replication works on.
+     * The dependencies of replication.
      *
-     * @param others remembers which filers there are
-     * @param channels to other filers; owned by the caller, and closed after this
+     * @param knownFilers tracks the known filers
+     * @param channels channels to other filers; owned by the caller and closed after this object
      */
     public record Parts(Namespace names, ChangeLog log, EntryStore store, KnownFilers others, RpcChannels channels, Ticker ticker) {}
 
     private final Parts parts;
     private final OtherFilers filers;
     private final String group;
-    /** By address. */
+    /** Followers by peer address. */
     private final Map<String, PeerFollower> peers = new ConcurrentSkipListMap<>();
     private volatile boolean isClosed;
     private Optional<PeriodicTask> task = Optional.empty();
-    /** Of the task alone. */
+    /** Confined to the periodic task. */
     private String reportedConflict = "";
 
-    /** @param group empty for none */
+    /**
+     * Creates the replication component.
+     *
+     * @param group the filer group, or empty for none
+     */
     public Replication(Parts parts, KelpClient masters, String group) {
         this.parts = parts;
         this.filers = new OtherFilers(masters, parts.channels(), group);
@@ -60,11 +65,12 @@ public final class Replication implements AutoCloseable {
     }
 
     /**
-     * Gets the changes of all filers that answer now. Before that, this filer must not serve its old names: a client that changed an old
-     * file would bring the old state back on all filers. The changes of the other filers arrive when they answer again.
+     * Fetches the changes of all currently reachable filers. This filer must not serve its stale metadata before that,
+     * because a client modifying a stale file would resurrect the old state on all filers. Changes from unreachable
+     * filers arrive when they recover.
      *
-     * @throws IOException if all filers refuse this one, because they have gone on without it for too long, or if there are others without
-     *     a group; the message says what to do
+     * @throws IOException if all filers reject this one because it was offline too long, or if there are other filers
+     *     without a group; the message gives the remedy
      */
     public void catchUp() throws IOException {
         if (group.isEmpty()) {
@@ -78,7 +84,7 @@ public final class Replication implements AutoCloseable {
         }
         Set<String> addresses = new LinkedHashSet<>();
         filers.list().forEach(peer -> addresses.add(peer.toString()));
-        // No master may answer yet.
+        // The masters may not be reachable yet.
         parts.others().list().stream().map(KnownFiler::getAddress).filter(address -> !address.isEmpty()).forEach(addresses::add);
         Optional<PeerRejectedException> refusal = Optional.empty();
         boolean isLetIn = false;
@@ -99,10 +105,11 @@ public final class Replication implements AutoCloseable {
     }
 
     /**
-     * A filer does not come back: nothing waits for it any more, and it is not let in with its old names.
+     * Evicts a filer that is permanently gone. Nothing waits for it any longer, and it cannot rejoin with its stale
+     * metadata.
      *
-     * @param filer its address, or its signature in hexadecimal digits
-     * @return why that cannot be done: FAILED_PRECONDITION while it answers, NOT_FOUND if it is not known here; empty if it was done
+     * @param filer its address, or its signature in hexadecimal
+     * @return FAILED_PRECONDITION if the filer is still responding, NOT_FOUND if it is unknown, or empty on success
      */
     public Optional<Status> forget(String filer) throws IOException {
         boolean isForgotten = false;
@@ -122,7 +129,9 @@ public final class Replication implements AutoCloseable {
         return isForgotten ? Optional.empty() : Optional.of(Status.NOT_FOUND.withDescription("unknown filer " + filer));
     }
 
-    /** Lists of filers have addresses with and without the gRPC port. */
+    /**
+     * Returns whether the string identifies the filer. Filer lists show addresses both with and without the gRPC port.
+     */
     private static boolean isNamed(KnownFiler known, String filer) {
         if (filer.equals(Integer.toHexString(known.getSignature()))) return true;
         if (known.getAddress().isEmpty()) return false;
@@ -130,7 +139,11 @@ public final class Replication implements AutoCloseable {
         return filer.equals(address.http()) || filer.equals(address.withBothPorts());
     }
 
-    /** Starts to follow the others. @param self the address under which the masters know this filer */
+    /**
+     * Starts following the other filers.
+     *
+     * @param self this filer's address as registered with the masters
+     */
     public void start(ServerAddress self) {
         task = Optional.of(group.isEmpty()
                 ? new PeriodicTask("filer discovery", Thread.ofVirtual().name("kelp-filer-conflicts").factory(),
@@ -146,16 +159,22 @@ public final class Replication implements AutoCloseable {
         parts.log().refuseChanges(refusal());
     }
 
-    /** Filers that are started at the same time do not see each other before they serve. */
+    /**
+     * Logs conflicts missed at startup: filers that start simultaneously do not see each other before they begin
+     * serving.
+     */
     private void reportConflicts() {
         String conflict = filers.conflict(parts.log().signature()).orElse("");
         if (!conflict.isEmpty() && !conflict.equals(reportedConflict)) LOG.error("{}", conflict);
         reportedConflict = conflict;
     }
 
-    /** Why nothing may be changed here: the others have gone on without this filer, and would never get it. Empty if it may. */
+    /**
+     * Returns why writes must be rejected, or an empty string if they are allowed. After the other filers evict this
+     * one, they would never receive its changes.
+     */
     private String refusal() {
-        // Not only while one can be followed: applying its first changes fails as long as nothing can be changed here.
+        // Do not require an active stream: applying a peer's first changes fails as long as writes are rejected.
         if (peers.values().stream().anyMatch(PeerFollower::isLetIn)) return "";
         return peers.values().stream().filter(PeerFollower::isRefused).map(peer -> peer.status().getProblem()).findFirst().orElse("");
     }
@@ -183,7 +202,7 @@ public final class Replication implements AutoCloseable {
         return status.build();
     }
 
-    /** True while the filer stops: streams to other filers must end then. */
+    /** Returns whether the filer is shutting down, in which case streams to other filers must end. */
     public boolean isClosed() {
         return isClosed;
     }

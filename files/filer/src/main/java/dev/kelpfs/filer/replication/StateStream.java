@@ -36,11 +36,11 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Sends the states of changed paths to one other filer. A filer that is new gets all entries first, then the paths that were deleted.
- * Used by one thread. Source: docs/protocol/filer.md, Several filers.
+ * Streams the states of changed paths to one peer filer. A new peer first receives all entries, then the deleted paths.
+ * Not thread-safe. Source: docs/protocol/filer.md, Several filers.
  */
 public final class StateStream {
-    /** Sends messages; blocks while the other filer is busy. */
+    /** Sends messages, blocking while the peer is busy. */
     @FunctionalInterface
     public interface Sender {
         void send(PathStates message) throws IOException;
@@ -55,7 +55,11 @@ public final class StateStream {
     private static final Duration STILL_ARRIVING = Duration.ofMinutes(1);
     private static final Duration RENAMING = Duration.ofMillis(20);
 
-    /** What is sent. @param others gets the filer that asks */
+    /**
+     * The sources of the stream.
+     *
+     * @param knownFilers the registry to which the requesting filer is added
+     */
     public record Source(Namespace names, ChangeLog log, EntryStore store, KnownFilers others, Ticker ticker) {}
 
     private final ChangeLog log;
@@ -67,13 +71,21 @@ public final class StateStream {
     private final Sender sender;
     private final LaggedPosition quiet;
     private long position;
-    /** The other filer has what was changed there after this time; the highest number at first. */
+    /**
+     * After this time, the peer is known to have the changes that originated there. Initially {@code Long.MAX_VALUE}.
+     */
     private long sinceKnown = Long.MAX_VALUE;
-    /** When the stream began, by the ticker. */
+    /** Start time of the stream, by the ticker. */
     private final long begunTicks;
-    /** What was there at the beginning; the highest number until the contents of renamed directories have their events. */
+    /**
+     * The log position at the start of the stream. {@code Long.MAX_VALUE} until the contents of renamed directories
+     * have their events.
+     */
     private long begunNanos;
-    /** Everything is sent up to the latest mark when the position reaches this; the highest number while there is no mark. */
+    /**
+     * The position at which everything up to the latest mark has been sent. {@code Long.MAX_VALUE} while there is no
+     * mark.
+     */
     private long markNanos = Long.MAX_VALUE;
     private LogPosition appliedAtMark = LogPosition.BEGINNING;
 
@@ -90,10 +102,10 @@ public final class StateStream {
     }
 
     /**
-     * Returns when the stream is over.
+     * Runs the stream until it ends.
      *
-     * @throws PeerRejectedException if the other filer was forgotten, or away for longer than events are kept
-     * @throws IOException if the other filer has disconnected, or the store failed
+     * @throws PeerRejectedException if the peer was evicted or was offline longer than the event retention
+     * @throws IOException if the peer disconnected or the store failed
      */
     public void run(BooleanSupplier isOver) throws NamespaceException, IOException {
         log.recordVersions();
@@ -102,7 +114,7 @@ public final class StateStream {
             throw new PeerRejectedException("it was offline longer than the change log retention");
         }
         others.add(request.getSignature(), "");
-        // A filer of an earlier release does not say that its position is from before a power loss.
+        // Filers running an earlier release do not indicate that their position predates a power loss.
         if (position > log.settledNanos()) position = log.openedNanos();
         if (position == 0) position = copy();
         mark();
@@ -113,15 +125,19 @@ public final class StateStream {
     }
 
     /**
-     * Begins a part of the stream that ends at this moment, also if clients write all the time. After this part the other filer has the
-     * state of this moment, and knows which of its own changes were applied here by then.
+     * Starts a stream segment that ends at the current moment, even under continuous writes. After this segment, the
+     * peer has the state as of this moment and knows which of its own changes had been applied here by then.
      */
     private void mark() throws IOException {
         appliedAtMark = PeerFollower.position(store, request.getSignature());
         markNanos = log.settledMovesNanos();
     }
 
-    /** @param wasComplete if not, it also ends when the last rename has its events */
+    /**
+     * Waits for new events.
+     *
+     * @param wasComplete if false, the wait also ends once the last rename has emitted its events
+     */
     private void awaitEvents(boolean wasComplete) throws IOException {
         long begin = ticker.nanos();
         try {
@@ -134,7 +150,11 @@ public final class StateStream {
         }
     }
 
-    /** @return the position from which on changes are to be sent */
+    /**
+     * Sends a full copy of the namespace.
+     *
+     * @return the position from which to send changes
+     */
     private long copy() throws NamespaceException, IOException {
         long begin = log.settledNanos();
         Page page = new Page(0);
@@ -150,17 +170,17 @@ public final class StateStream {
             @Override
             public void leave(EntryPath path, Entry entry) {}
         });
-        // Another filer may still send an old state of a path that was deleted here.
+        // Another filer may still send a stale state for a path that was deleted here.
         int[] events = new int[1];
         log.read(0, event -> {
             if (event.getTsNs() > begin) return false;
             for (EntryPath path : EventPaths.of(event)) {
-                // So it is for all events from before the first filer followed this one.
+                // Events from before any filer first followed this one have no version.
                 if (log.version(path).equals(EntryVersion.NONE)) continue;
                 PathState state = state(path, EventNotification.getDefaultInstance());
                 if (!state.hasEntry() && state.hasVersion()) page.add(state);
             }
-            // Also if it is empty: the other filer gives up when nothing comes for long.
+            // Flush even if empty, because the peer times out on an idle stream.
             if (++events[0] % EVENTS_IN_PAGE == 0) page.flush();
             return true;
         });
@@ -169,18 +189,18 @@ public final class StateStream {
     }
 
     /**
-     * Whether the other filer has everything now. While the contents of a renamed directory still get their events, its old path seems to
-     * have contents there.
+     * Returns whether the peer is fully caught up. While the events for a renamed directory's contents are still being
+     * emitted, its old path appears non-empty on the peer.
      */
     private boolean isComplete() {
-        // In this order: the events of one that ends in between are seen.
+        // Check in this order so that the events of a rename finishing in between are seen.
         return !log.moves().isAny() && !log.isAnyAfter(position);
     }
 
     /**
-     * Sends the paths of the next events, or that there are none.
+     * Sends the paths of the next batch of events, or an empty page if there are none.
      *
-     * @return whether that was all
+     * @return whether the peer is now caught up
      */
     private boolean sendPage() throws IOException {
         Map<EntryPath, EventNotification> changed = new LinkedHashMap<>();
@@ -193,13 +213,14 @@ public final class StateStream {
         List<PathState> states = new ArrayList<>();
         List<PathState> losses = new ArrayList<>();
         collect(changed, states, losses);
-        // First, because everything that was done here before is in the states, or makes them incomplete.
+        // Read this first, because everything applied here before this point is either in the states or makes them
+        // incomplete.
         LogPosition applied = PeerFollower.position(store, request.getSignature());
-        // Waits for changes that are being written.
+        // Wait for in-flight writes.
         if (!log.isAnyAfter(position)) log.settledNanos();
         boolean isComplete = isComplete();
-        // Or a filer that is quiet for long would seem to have been away. Not the latest one, because the clock may be behind after a
-        // restart.
+        // Advance the position so that a long-idle filer does not appear to have been offline. Lag the current time,
+        // because the clock may be behind after a restart.
         if (isComplete) position = Math.max(position, quiet.nanos());
         boolean hasPassedMark = isComplete || position >= markNanos;
         Page page = new Page(position);
@@ -213,10 +234,10 @@ public final class StateStream {
     }
 
     /**
-     * Reads the states of changed paths. If a file was renamed since, its new path comes along, and before the old one: else the other
-     * filer would have the data nowhere for a while, and might delete it.
+     * Reads the states of changed paths. If a file has since been renamed, its new path is included ahead of the old
+     * one; otherwise the peer would briefly have no reference to the data and might delete it.
      *
-     * @param losses gets the states of paths that have lost data
+     * @param losses receives the states of paths that have lost data
      */
     private void collect(Map<EntryPath, EventNotification> changed, List<PathState> states, List<PathState> losses) throws IOException {
         Map<EntryPath, EventNotification> next = changed;
@@ -242,8 +263,8 @@ public final class StateStream {
     }
 
     /**
-     * Whether the other filer is known to have a change. It may have lost changes of its own in a power loss, and this filer may still be
-     * applying some of them when the stream begins.
+     * Returns whether the peer is known to have a change. It may have lost its own changes in a power loss, and this
+     * filer may still be applying some of them when the stream starts.
      */
     private boolean isKnown(SubscribeMetadataResponse event) {
         if (sinceKnown == Long.MAX_VALUE && ticker.since(begunTicks).compareTo(STILL_ARRIVING) >= 0) sinceKnown = log.settledNanos();
@@ -254,7 +275,8 @@ public final class StateStream {
         EntryVersion version;
         Optional<Entry> entry;
         int tries = 0;
-        // A newer entry with this version could stay different from that of other filers, if a power loss here undid its change.
+        // Read a consistent pair: a newer entry sent with this version could diverge permanently from other filers if a
+        // local power loss undid its change.
         do {
             version = log.version(path);
             entry = names.find(path);
@@ -270,7 +292,7 @@ public final class StateStream {
         return state.build();
     }
 
-    /** States that are sent together. */
+    /** A batch of states sent in one message. */
     private final class Page {
         private final long position;
         private PathStates.Builder states = PathStates.newBuilder();
@@ -292,7 +314,7 @@ public final class StateStream {
             if (states.getStatesCount() >= EVENTS_IN_PAGE) flush();
         }
 
-        /** Sends what there is; the position only follows with the last part. */
+        /** Sends the buffered states. The position is sent only with the final part. */
         private void flush() throws IOException {
             sender.send(states.build());
             states = PathStates.newBuilder();

@@ -7,15 +7,19 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The time at which a file was read. It is stored only if the stored one is not later than the last change of the file, or is a day old,
- * as Linux does with {@code relatime}. So a file that is read all the time costs one change a day. Pure.
+ * The time at which a file was read. As with Linux {@code relatime}, it is stored only if the stored access time is no
+ * later than the file's last change or is a day old, so a constantly read file costs one update per day. Immutable.
  *
  * <p>Source: docs/protocol/filer.md, Single entries.
  */
 record AccessTime(Instant time) {
     private static final Duration INTERVAL = Duration.ofDays(1);
 
-    /** @param nanos since 1970, as a client says; 0 and times that are still to come mean now */
+    /**
+     * Creates an access time.
+     *
+     * @param nanos the client-reported time since the epoch; 0 and future times mean now
+     */
     static AccessTime of(long nanos, Instant now) {
         Instant said = Instant.ofEpochSecond(0, nanos);
         return new AccessTime(nanos <= 0 || said.isAfter(now) ? now : said);
@@ -25,7 +29,7 @@ record AccessTime(Instant time) {
         return EpochNanos.of(time);
     }
 
-    /** The entry with this time, or the same entry if the stored time is good enough. */
+    /** Returns the entry with this access time, or the unchanged entry if the stored time is recent enough. */
     Entry in(Entry entry) {
         FuseAttributes known = entry.getAttributes();
         Instant last = Instant.ofEpochSecond(known.getAtime(), known.getAtimeNs());

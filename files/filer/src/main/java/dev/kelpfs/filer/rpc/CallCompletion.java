@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Completes gRPC calls with the result or an error status. Clients of SeaweedFS parse the message of UNKNOWN.
- * Source: docs/protocol/filer.md, gRPC errors.
+ * Completes gRPC calls with a result or an error status. SeaweedFS clients parse the message of UNKNOWN errors. Source:
+ * docs/protocol/filer.md, gRPC errors.
  */
 final class CallCompletion {
     private static final Logger LOG = LoggerFactory.getLogger(CallCompletion.class);
@@ -39,7 +39,7 @@ final class CallCompletion {
         out.onCompleted();
     }
 
-    /** Work that sends the responses itself. */
+    /** Work that sends its own responses. */
     @FunctionalInterface
     interface Streaming<T> {
         void run(ResponseStream<T> out) throws Exception;
@@ -85,8 +85,8 @@ final class CallCompletion {
     }
 
     /**
-     * Returns the message for the {@code error} field of a response, and sends the code of the failure in the trailer. Streams carry many
-     * responses, so there the trailer is meaningless, and clients ignore it.
+     * Returns the message for the {@code error} field of a response, and sends the code of the failure in the trailer.
+     * Streams carry many responses, so there the trailer is meaningless, and clients ignore it.
      */
     static String inBand(Exception failure) {
         ResponseTrailers.ifInCall(code(failure)::addTo);
@@ -116,7 +116,11 @@ final class CallCompletion {
         };
     }
 
-    /** @throws StatusException INVALID_ARGUMENT with the name of the part if it is missing */
+    /**
+     * Checks that a required field is present.
+     *
+     * @throws StatusException INVALID_ARGUMENT, naming the field, if it is missing
+     */
     static void require(boolean isThere, String part) throws StatusException {
         if (!isThere) throw Status.INVALID_ARGUMENT.withDescription("request is missing the " + part).asException();
     }

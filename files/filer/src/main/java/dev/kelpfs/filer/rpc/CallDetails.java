@@ -10,7 +10,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 
-/** Metadata of a call: the address of the caller, and the trailer of the response. */
+/** Per-call metadata: the caller's address and the response trailer. */
 final class CallDetails {
     private static final Context.Key<CallDetails> KEY = Context.key("kelp-filer-call");
     private static final Metadata.Key<String> SNAPSHOT = Metadata.Key.of("sw-list-snapshot-ts-ns", Metadata.ASCII_STRING_MARSHALLER);
@@ -22,17 +22,17 @@ final class CallDetails {
         this.caller = caller;
     }
 
-    /** Must be called on the thread that received the call. */
+    /** Returns the details of the current call. Must be called on the thread that received it. */
     static CallDetails current() {
         return KEY.get();
     }
 
-    /** {@code host:port} of the caller. */
+    /** Returns the caller's {@code host:port}. */
     String caller() {
         return caller;
     }
 
-    /** Sets the time of a listing in the trailer, because an empty listing has no message with it. */
+    /** Sets the listing's snapshot time in the trailer, because an empty listing has no message to carry it. */
     void snapshot(long nanos) {
         snapshotNanos = nanos;
     }

@@ -36,7 +36,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Calls that need the masters. Source: docs/protocol/filer.md, Placement and cluster. */
+/** Handles the calls that involve the masters. Source: docs/protocol/filer.md, Placement and cluster. */
 final class ClusterCalls {
     private static final String ANY_NAME = "-";
     private static final Pattern URI_START = Pattern.compile("^[a-z][a-z0-9+.-]*://[^/]*");
@@ -53,13 +53,13 @@ final class ClusterCalls {
         this.usual = usual;
     }
 
-    /** Assigns a file id for new data of a path. Errors of the masters are returned in the response. */
+    /** Assigns a file id for new data at a path. Master errors are returned in the response. */
     AssignVolumeResponse assign(AssignVolumeRequest request) throws IOException {
         try {
             AssignRequest wanted = wanted(request);
             AssignResponse place = assign(wanted);
             boolean isParticular = !wanted.getDataCenter().isEmpty() || !wanted.getRack().isEmpty() || !wanted.getDataNode().isEmpty();
-            // The requested placement is optional, so retry without it.
+            // The requested placement is only a preference, so retry without it.
             if (!place.getError().isEmpty() && isParticular) {
                 place = assign(wanted.toBuilder().clearDataCenter().clearRack().clearDataNode().build());
             }
@@ -97,8 +97,8 @@ final class ClusterCalls {
     }
 
     /**
-     * The file that data is for. With a slash at the end it is some file in that directory: {@code weed filer.copy} asks so. SeaweedFS's
-     * client for Hadoop sends a whole URI.
+     * Returns the file that the data belongs to. A trailing slash means any file in that directory, as sent by
+     * {@code weed filer.copy}. SeaweedFS's Hadoop client sends a full URI.
      */
     private static Optional<EntryPath> file(String sent) {
         String path = URI_START.matcher(sent).replaceFirst("");
@@ -149,7 +149,11 @@ final class ClusterCalls {
         return answer.build();
     }
 
-    /** @throws NamespaceException if the collection has locked objects of a bucket */
+    /**
+     * Deletes a collection.
+     *
+     * @throws NamespaceException if it contains locked objects of a bucket
+     */
     DeleteCollectionResponse deleteCollection(DeleteCollectionRequest request) throws NamespaceException, IOException {
         if (!request.getCollection().isEmpty()) names.requireDeletable(request.getCollection());
         CollectionDeleteRequest wanted = CollectionDeleteRequest.newBuilder().setName(request.getCollection()).build();

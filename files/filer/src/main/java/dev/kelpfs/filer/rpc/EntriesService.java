@@ -47,12 +47,12 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * The gRPC service {@code kelp_pb.Entries}. Handlers may block. Safe for all threads.
+ * The {@code kelp_pb.Entries} gRPC service. Handlers may block. Thread-safe.
  *
  * <p>Source: docs/protocol/filer.md, Conditional changes.
  */
 public final class EntriesService extends EntriesGrpc.EntriesImplBase {
-    /** Extended attribute with the id of the only writer of an open file. */
+    /** Extended attribute that holds the id of an open file's exclusive writer. */
     private static final String WRITER_KEY = "Kelp-Writer";
     private static final int MAX_PIECE_BYTES = 256 << 10;
 
@@ -168,7 +168,7 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
         try {
             if (request.getPiece().getContent().isEmpty()) return write(path, request);
             require(request.getPiece().getContent().size() <= MAX_PIECE_BYTES, "content piece (at most " + MAX_PIECE_BYTES + " bytes)");
-            // Checked before anything is stored, and again when it is added.
+            // Checked before anything is stored, and again when the chunk is added.
             Entry file = writable(names.find(path), path, request);
             Ttl ttl = Ttl.covering(Math.max(0, file.getAttributes().getTtlSec()));
             return files.write(path, request.getPiece().getContent(), terms(request.getPiece(), ttl),
@@ -178,7 +178,10 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
         }
     }
 
-    /** One chunk. It is not compressed, because a volume server would have to inflate all of it for each part that is read. */
+    /**
+     * Returns the parameters for storing a piece as one chunk. It is not compressed, since a volume server would have
+     * to inflate all of it for every range read.
+     */
     static WriteTerms terms(ContentPiece piece, Ttl ttl) {
         return WriteTerms.of(WriteTerms.NOT_COMPRESSED, piece.getContent().size()).at(piece.getOffset())
                 .modified(piece.getModifiedTsNs()).withTtl(ttl).withSync(piece.getSynced() ? Optional.of(true) : Optional.empty())

@@ -40,8 +40,8 @@ import java.time.InstantSource;
 import java.util.Map;
 
 /**
- * Calls for single entries. Responses have a log time up to which they include all changes. It is read before the
- * entry, so the event of the call itself is later. Source: docs/protocol/filer.md, Single entries.
+ * Handles the calls on single entries. Each response carries a log timestamp up to which it reflects all changes. The
+ * timestamp is read before the entry, so the call's own event is later. Source: docs/protocol/filer.md, Single entries.
  */
 final class EntryCalls {
     private final Namespace names;
@@ -66,7 +66,11 @@ final class EntryCalls {
                 .setEntry(ChunkIds.withText(entry)).setLogTsNs(fence).setLogSignature(log.signature()).build();
     }
 
-    /** @param how the usual options of the writer */
+    /**
+     * Creates an entry.
+     *
+     * @param baseOptions the writer's default options
+     */
     CreateEntryResponse create(CreateEntryRequest request, WriteOptions how) throws StatusException, NamespaceException, IOException {
         require(request.hasEntry(), "entry");
         require(!request.getEntry().getName().isEmpty(), "entry name");
@@ -91,7 +95,7 @@ final class EntryCalls {
         }
     }
 
-    /** Errors that clients expect are returned in the response. */
+    /** Returns the errors that clients expect in the response body, and rethrows the rest. */
     private static CreateEntryResponse respond(CreateEntryResponse.Builder answer, NamespaceException refused) throws NamespaceException {
         FilerError code = switch (refused.reason()) {
             case ALREADY_EXISTS -> FilerError.ENTRY_ALREADY_EXISTS;
@@ -126,7 +130,10 @@ final class EntryCalls {
         };
     }
 
-    /** Records that a file was read, if that is worth a change ({@link AccessTime}). A missing or write-once file is no error. */
+    /**
+     * Updates a file's access time if {@link AccessTime} considers it worth a write. A missing or write-once file is
+     * not an error.
+     */
     TouchAccessTimeResponse touch(TouchAccessTimeRequest request) throws StatusException, NamespaceException, IOException {
         require(!request.getName().isEmpty(), "name");
         EntryPath path = path(request.getDirectory(), request.getName());
@@ -142,7 +149,7 @@ final class EntryCalls {
         }
     }
 
-    /** Checks extended attributes; an empty value requires that the key is missing. */
+    /** Returns a precondition on extended attributes. An empty value requires the key to be absent. */
     private static Precondition extendedIs(Map<String, ByteString> expected) {
         return current -> {
             for (Map.Entry<String, ByteString> each : expected.entrySet()) {
@@ -161,7 +168,10 @@ final class EntryCalls {
         return AppendToEntryResponse.getDefaultInstance();
     }
 
-    /** Errors are returned in the response. An entry that was changed after the given time is kept, which counts as success. */
+    /**
+     * Deletes an entry, returning errors in the response. An entry modified after the given time is kept, which counts
+     * as success.
+     */
     DeleteEntryResponse delete(DeleteEntryRequest request) throws StatusException, IOException {
         EntryPath path = path(request.getDirectory(), request.getName());
         long bound = request.getIfNotModifiedAfter();

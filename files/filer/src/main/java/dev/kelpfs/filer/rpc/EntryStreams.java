@@ -6,7 +6,8 @@ import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 
 /**
- * The changes that programs on a mount make most, as streams: the gRPC service {@code kelp_pb.EntriesStreams}. Close it before the port.
+ * The {@code kelp_pb.EntriesStreams} gRPC service, which offers streaming variants of the most frequent mutations on a
+ * mount. Must be closed before the port.
  *
  * <p>Source: docs/protocol/filer.md, Conditional changes.
  */

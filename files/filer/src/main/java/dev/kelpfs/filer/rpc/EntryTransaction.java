@@ -27,8 +27,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs a transaction whose steps a client sends. The locks are released when the client commits, disconnects, or is
- * silent for too long. Source: docs/protocol/filer.md, Transactions of gateways.
+ * Runs a client-driven transaction. Its locks are released when the client commits, disconnects, or stays idle for too
+ * long. Source: docs/protocol/filer.md, Gateway transactions.
  */
 final class EntryTransaction {
     private static final Duration MAX_SILENCE = Duration.ofSeconds(10);
@@ -73,7 +73,7 @@ final class EntryTransaction {
         out.send(TransactionResponse.newBuilder().setOutcome(outcome).build());
     }
 
-    /** Runs again with more locks if an entry needs one that is not held. */
+    /** Runs one attempt. It is rerun with more locks if an entry needs a lock that is not held. */
     private boolean step(Changes changes) throws NamespaceException, IOException {
         written.clear();
         if (++attempt > 1) out.send(TransactionResponse.newBuilder().setRestarted(true).build());
@@ -112,7 +112,11 @@ final class EntryTransaction {
         }
     }
 
-    /** @throws IOException if the client is gone or silent; nothing is changed then */
+    /**
+     * Waits for the next request.
+     *
+     * @throws IOException if the client disconnects or times out, in which case nothing is changed
+     */
     private TransactionRequest next() throws IOException {
         try {
             return requests.next(MAX_SILENCE)

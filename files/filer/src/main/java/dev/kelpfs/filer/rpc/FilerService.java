@@ -95,16 +95,16 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** The gRPC service {@code filer_pb.SeaweedFiler}. Handlers may block. Safe for all threads. */
+/** The {@code filer_pb.SeaweedFiler} gRPC service. Handlers may block. Thread-safe. */
 public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
     /**
      * The components and settings of the service.
      *
-     * @param listLimit default limit of listings
-     * @param about response of GetFilerConfiguration
-     * @param self address of this filer
-     * @param threads threads for calls with response streams
-     * @param isStopping true when the streams of events must end
+     * @param listLimit the default listing limit
+     * @param configuration the GetFilerConfiguration response
+     * @param self this filer's address
+     * @param threads runs server-streaming calls
+     * @param isStopping returns true when event streams must end
      */
     public record Parts(
             EntryStore store, ChangeLog log, Namespace names, ManifestWriter folding, NamedLocks locks, KelpClient client,
@@ -148,7 +148,9 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
         return () -> ServerInterceptors.intercept(new FilerService(parts), CallDetails.interceptor(), new ResponseTrailers());
     }
 
-    /** Runs a streaming call on its own thread, because the thread of the call must be free for flow control events. */
+    /**
+     * Runs a streaming call on a dedicated thread, because the call's thread must stay free for flow control events.
+     */
     private <T> void stream(StreamObserver<T> out, CallCompletion.Streaming<T> work) {
         ResponseStream<T> stream = new ResponseStream<>(out);
         threads.execute(() -> CallCompletion.stream(stream, work));
@@ -320,7 +322,7 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
         CallCompletion.respond(out, mounts::all);
     }
 
-    /** Answers when the content of the file is here. */
+    /** Responds once the file's content has been fetched into the cluster. */
     @Override
     public void cacheRemoteObjectToLocalCluster(
             CacheRemoteObjectToLocalClusterRequest request, StreamObserver<CacheRemoteObjectToLocalClusterResponse> out) {
@@ -336,7 +338,7 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
         CallCompletion.respond(out, () -> ping(request));
     }
 
-    /** Forwards the ping to the leading master, which pings only servers of the cluster. */
+    /** Forwards the ping to the leader, which pings only servers in the cluster. */
     private PingResponse ping(PingRequest request) throws KelpException {
         PingResponse.Builder answer = PingResponse.newBuilder().setStartTimeNs(nanos());
         if (!request.getTarget().isEmpty()) {

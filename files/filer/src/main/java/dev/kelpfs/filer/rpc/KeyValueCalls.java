@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** A key-value store for clients. Source: docs/protocol/filer.md, Key-value pairs. */
 final class KeyValueCalls {
-    /** What the filer keeps for itself in the same store. */
+    /** Prefix of the filer's internal keys in the same store. */
     private static final ByteString OWN_KEYS = ByteString.copyFromUtf8("kelp.");
 
     private final EntryStore store;
@@ -39,7 +39,7 @@ final class KeyValueCalls {
         return answer.build();
     }
 
-    /** An empty value removes the key. */
+    /** Stores a value. An empty value removes the key. */
     KvPutResponse put(KvPutRequest request) throws StatusException {
         CallCompletion.require(!request.getKey().isEmpty(), "key");
         if (request.getKey().startsWith(OWN_KEYS)) {
@@ -59,7 +59,7 @@ final class KeyValueCalls {
         }
     }
 
-    /** Whether the value is what the names of a file share: rules of paths would not hold for who could write it here. */
+    /** Returns whether the key holds the shared state of a hard link. Writing it here would bypass the path rules. */
     private boolean isLink(ByteString key) throws IOException {
         Optional<ByteString> value = store.value(key);
         try {

@@ -26,16 +26,20 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Calls that return many entries, with flow control. Source: docs/protocol/filer.md, Listings. */
+/** Handles the calls that stream many entries, with flow control. Source: docs/protocol/filer.md, Listings. */
 final class ListingCalls {
-    /** At about 100 bytes for each, as in a tree of a hundred million files. */
+    /** Maximum number of queued directories, at about 100 bytes each. Enough for a tree of a hundred million files. */
     private static final int MAX_WAITING = 1_000_000;
 
     private final Namespace names;
     private final ChangeLog log;
     private final long usualLimit;
 
-    /** @param usualLimit default limit of a listing */
+    /**
+     * Creates the handler.
+     *
+     * @param defaultLimit the default listing limit
+     */
     ListingCalls(Namespace names, ChangeLog log, long usualLimit) {
         this.names = names;
         this.log = log;
@@ -59,8 +63,8 @@ final class ListingCalls {
     }
 
     /**
-     * Sends one level of the tree after the other. While very many directories wait, what is below further ones follows them at once, which
-     * limits the memory; a directory still comes before its contents.
+     * Traverses the tree breadth-first. While the directory queue is full, further directories are descended into
+     * immediately, which bounds memory use. A directory always precedes its contents.
      */
     void traverse(TraverseBfsMetadataRequest request, ResponseStream<TraverseBfsMetadataResponse> out)
             throws StatusException, NamespaceException, IOException {
@@ -95,7 +99,10 @@ final class ListingCalls {
                 .setDirectory(path.parent().toString()).setEntry(ChunkIds.withText(entry)).build();
     }
 
-    /** Renames an entry atomically, then sends two messages for each moved entry: the new one and the deletion of the old one. */
+    /**
+     * Atomically renames an entry, then sends two messages per moved entry: the new entry and the deletion of the old
+     * one.
+     */
     void rename(StreamRenameEntryRequest request, MovedEntries out)
             throws StatusException, NamespaceException, IOException {
         CallCompletion.require(!request.getOldName().isEmpty(), "old_name");

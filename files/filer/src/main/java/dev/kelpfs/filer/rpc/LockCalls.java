@@ -26,9 +26,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Calls for locks. Source: docs/protocol/filer.md, Named locks, File locks. */
+/** Handles the lock calls. Source: docs/protocol/filer.md, Named locks, File locks. */
 final class LockCalls {
-    /** Higher ones would leave no room for the grants that follow. */
+    /** Higher generations would leave no headroom for subsequent grants. */
     private static final long MAX_GENERATION = Long.MAX_VALUE / 2;
 
     private final NamedLocks named;
@@ -61,14 +61,14 @@ final class LockCalls {
         }
     }
 
-    /** Takes over locks of another filer, which leaves or gives them to this one. */
+    /** Takes over locks from another filer that is leaving or handing them off. */
     TransferLocksResponse transfer(TransferLocksRequest request) throws StatusException, IOException {
         for (Lock lock : request.getLocksList()) requireComplete(lock);
         named.takeOver(request.getLocksList());
         return TransferLocksResponse.getDefaultInstance();
     }
 
-    /** Keeps the copy of a lock, so that it is still held if the filer that granted it is lost. */
+    /** Stores a replica of a lock, so that it remains held if the granting filer is lost. */
     ReplicateLockResponse replicate(ReplicateLockRequest request) throws StatusException, IOException {
         Lock lock = Lock.newBuilder().setName(request.getName()).setRenewToken(request.getRenewToken()).setOwner(request.getOwner())
                 .setExpiredAtNs(request.getExpiredAtNs()).setGeneration(request.getGeneration()).setSeq(request.getSeq()).build();

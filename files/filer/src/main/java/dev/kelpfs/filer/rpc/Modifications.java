@@ -28,7 +28,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Changes parts of entries. Handlers may block. Safe for all threads. Source: docs/protocol/filer.md, Conditional changes. */
+/**
+ * Applies partial updates to entries. Handlers may block. Thread-safe. Source: docs/protocol/filer.md, Conditional
+ * changes.
+ */
 record Modifications(Namespace names, ManifestWriter folding, FileWriter files) {
     private static final int MAX_PIECE_BYTES = 256 << 10;
 
@@ -49,7 +52,11 @@ record Modifications(Namespace names, ManifestWriter folding, FileWriter files) 
         }
     }
 
-    /** @param stored gets the chunks that are stored for the request */
+    /**
+     * Applies the modification.
+     *
+     * @param stored receives the chunks stored for the request
+     */
     private Entry modify(EntryPath path, EntryModification request, List<FileChunk> stored) throws NamespaceException, IOException {
         boolean changesData = ModifiedEntry.changesData(request);
         Entry seen = names.find(path).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
@@ -59,7 +66,7 @@ record Modifications(Namespace names, ManifestWriter folding, FileWriter files) 
             if (EntryContent.isRemoteOnly(seen)) {
                 throw new NamespaceException(Reason.INVALID, "content of " + path + " is in remote storage; fetch it first (remote.cache)");
             }
-            // Checked before anything is stored, and again when it is added.
+            // Checked before anything is stored, and again when the chunks are added.
             ModifiedEntry.of(seen.toBuilder().clearContent().build(), request, List.of());
             Ttl ttl = Ttl.covering(Math.max(0, seen.getAttributes().getTtlSec()));
             boolean dropsAll = request.hasCutTo() && request.getCutTo() == 0;
@@ -87,7 +94,10 @@ record Modifications(Namespace names, ManifestWriter folding, FileWriter files) 
         return written.entry();
     }
 
-    /** Runs the commit and takes ownership of the chunks, clearing the list. They are deleted only if the commit definitely failed. */
+    /**
+     * Runs the commit and takes ownership of the chunks, clearing the list. They are deleted only if the commit
+     * definitely failed.
+     */
     private Written commit(List<FileChunk> stored, ContentCommit.Step<WrittenContent, Written, NamespaceException> step)
             throws NamespaceException, IOException {
         WrittenContent content = new WrittenContent(stored, stored.stream().mapToLong(FileChunk::getSize).sum(), ByteString.EMPTY);
@@ -95,7 +105,7 @@ record Modifications(Namespace names, ManifestWriter folding, FileWriter files) 
         return ContentCommit.run(content, unused -> files.discard(unused.chunks()), prepared -> prepared, step);
     }
 
-    /** What was written before is synced with what is written now. */
+    /** Rewrites the entry durably, which also syncs earlier writes. */
     private static Entry syncUnchanged(Changes changes, EntryPath path) throws NamespaceException, IOException {
         Entry file = changes.find(path).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
         return changes.create(path, file, WriteOptions.DEFAULT.withSameContent().durably());

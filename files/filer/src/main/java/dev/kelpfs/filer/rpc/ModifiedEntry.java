@@ -13,19 +13,23 @@ import dev.kelpfs.wire.kelp.EntryModification;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Computes the state of an entry after a modification. Pure. Source: docs/protocol/filer.md, Conditional changes. */
+/**
+ * Computes the state of an entry after a modification. Stateless. Source: docs/protocol/filer.md, Conditional changes.
+ */
 final class ModifiedEntry {
     private ModifiedEntry() {}
 
-    /** Whether the request changes what the file holds, not only its attributes. */
+    /** Returns whether the request changes the file's data rather than only its attributes. */
     static boolean changesData(EntryModification request) {
         return request.hasCutTo() || request.getChunksCount() > 0 || request.getPiecesCount() > 0 || request.getLeastSize() > 0;
     }
 
     /**
-     * @param current has no content inside the entry if the request changes data
-     * @param added all new chunks, with those of the pieces
-     * @throws NamespaceException if the request does not fit the entry
+     * Applies a modification.
+     *
+     * @param current must have no inline content if the request changes data
+     * @param added all new chunks, including those stored for the pieces
+     * @throws NamespaceException if the request does not apply to the entry
      */
     static Entry of(Entry current, EntryModification request, List<FileChunk> added) throws NamespaceException {
         long inode = current.getAttributes().getInode();
@@ -62,7 +66,7 @@ final class ModifiedEntry {
             chunks = cut(chunks, size, request.getPath());
         }
         long moved = request.hasAppendedAt() ? size - request.getAppendedAt() : 0;
-        // Clocks of clients differ, and the order in which changes arrive decides what is seen.
+        // Client clocks differ, so arrival order determines which chunk is visible.
         long latest = chunks.stream().mapToLong(FileChunk::getModifiedTsNs).max().orElse(0);
         for (FileChunk chunk : added) {
             latest = Math.max(latest + 1, chunk.getModifiedTsNs());

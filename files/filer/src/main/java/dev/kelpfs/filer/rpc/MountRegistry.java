@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Registry of mounted clients from which others can read data. Each client registers itself repeatedly. Safe for all threads. */
+/** A registry of mount clients that can serve data to peers. Each client re-registers periodically. Thread-safe. */
 final class MountRegistry {
     private static final int DEFAULT_SECONDS = 60;
     private static final int MAX_SECONDS = 3600;
@@ -19,7 +19,7 @@ final class MountRegistry {
     private record Mount(MountInfo info, long sinceNanos, Duration time) {}
 
     private final Ticker ticker;
-    /** By address; guarded by this. */
+    /** Mounts by address. */
     @GuardedBy("this")
     private final Map<String, Mount> mounts = new HashMap<>();
 

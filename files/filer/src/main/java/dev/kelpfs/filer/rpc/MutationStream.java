@@ -17,11 +17,11 @@ import java.io.InterruptedIOException;
 import java.util.concurrent.Executor;
 
 /**
- * Applies the changes of one mounted client in their order. They run on one thread; flow control limits the number of
- * waiting requests. Source: docs/protocol/filer.md, Mutation streams.
+ * Applies the mutations of one mount client in order, on a single thread. Flow control bounds the number of queued
+ * requests. Source: docs/protocol/filer.md, Mutation streams.
  */
 final class MutationStream {
-    /** Error numbers of Linux (errno). */
+    /** Linux errno values. */
     private static final int NO_SUCH_ENTRY = 2;
     private static final int NOT_PERMITTED = 1;
     private static final int INPUT_OUTPUT = 5;
@@ -98,7 +98,7 @@ final class MutationStream {
         }
     }
 
-    /** Clients expect the response type of their request, also for errors. */
+    /** Sets an error. Clients expect the response type that matches their request, even for errors. */
     private static void fail(StreamMutateEntryRequest request, StreamMutateEntryResponse.Builder answer, String reason, int number) {
         answer.setError(reason).setErrno(number);
         switch (request.getRequestCase()) {

@@ -10,15 +10,21 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The requests of a gRPC stream, for the one thread that handles them in their order. Flow control limits how many wait. */
+/**
+ * Queues the requests of a gRPC stream for a single thread that handles them in order. Flow control bounds the queue.
+ */
 final class QueuedRequests<Q> implements StreamObserver<Q> {
     private static final int MAX_WAITING = 64;
 
     private final ServerCallStreamObserver<?> call;
-    /** An empty one is the end: the client has sent all, or the connection broke. */
+    /** An empty element marks the end: the client has finished sending or the connection was lost. */
     private final BlockingQueue<Optional<Q>> waiting = new ArrayBlockingQueue<>(MAX_WAITING + 1);
 
-    /** Called while the stream is opened. @param responses those of the stream */
+    /**
+     * Creates the queue. Must be called while the stream is being opened.
+     *
+     * @param responses the stream's response observer
+     */
     QueuedRequests(StreamObserver<?> responses) {
         this.call = (ServerCallStreamObserver<?>) responses;
         call.disableAutoRequest();
@@ -35,7 +41,7 @@ final class QueuedRequests<Q> implements StreamObserver<Q> {
         waiting.add(Optional.empty());
     }
 
-    /** Requests that were received before the connection broke are still handled. */
+    /** Ends the queue. Requests received before the connection was lost are still handled. */
     @Override
     public void onError(Throwable cut) {
         waiting.add(Optional.empty());
@@ -44,8 +50,8 @@ final class QueuedRequests<Q> implements StreamObserver<Q> {
     /**
      * Waits for the next request.
      *
-     * @return empty after the last one; do not call it again then
-     * @throws InterruptedIOException if the filer stops
+     * @return empty after the last request, after which this method must not be called again
+     * @throws InterruptedIOException if the filer is shutting down
      */
     Optional<Q> next() throws InterruptedIOException {
         try {
@@ -55,7 +61,11 @@ final class QueuedRequests<Q> implements StreamObserver<Q> {
         }
     }
 
-    /** The same, but not longer than a time. @throws TimeoutException if the client sends nothing for so long */
+    /**
+     * Like {@link #next()}, but with a timeout.
+     *
+     * @throws TimeoutException if the client sends nothing within the timeout
+     */
     Optional<Q> next(Duration maxSilence) throws TimeoutException, InterruptedIOException {
         try {
             Optional<Q> next = waiting.poll(maxSilence.toNanos(), TimeUnit.NANOSECONDS);

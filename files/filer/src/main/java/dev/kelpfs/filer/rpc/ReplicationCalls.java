@@ -18,13 +18,17 @@ import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/** The gRPC service {@code kelp_pb.FilerReplication}, for other filers and the shell. Safe for all threads. */
+/** The {@code kelp_pb.FilerReplication} gRPC service, used by other filers and the shell. Thread-safe. */
 public final class ReplicationCalls extends FilerReplicationGrpc.FilerReplicationImplBase {
     private final StateStream.Source source;
     private final Replication replication;
     private final Executor threads;
 
-    /** @param threads for calls with response streams */
+    /**
+     * Creates the service.
+     *
+     * @param threads runs server-streaming calls
+     */
     public ReplicationCalls(StateStream.Source source, Replication replication, Executor threads) {
         this.source = source;
         this.replication = replication;

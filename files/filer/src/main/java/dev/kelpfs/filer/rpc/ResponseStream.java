@@ -6,11 +6,11 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 
 /**
- * Sends the responses of one call with flow control: the sending thread waits for slow clients, so that responses do
- * not fill the memory. Create it while the call is accepted; then use it on one other thread.
+ * Sends the responses of one call with backpressure: the sending thread blocks on slow clients, so responses cannot
+ * exhaust memory. Create it while accepting the call, then use it from a single other thread.
  */
 final class ResponseStream<T> {
-    /** After this time without progress, the client is treated as disconnected. */
+    /** A client that makes no progress for this long is treated as disconnected. */
     private static final Duration MAX_PAUSE = Duration.ofMinutes(10);
 
     private final ServerCallStreamObserver<T> responses;
@@ -32,7 +32,11 @@ final class ResponseStream<T> {
         return responses.isCancelled();
     }
 
-    /** @throws InterruptedIOException if the client has disconnected or reads no more responses */
+    /**
+     * Sends a response, blocking until the client is ready.
+     *
+     * @throws InterruptedIOException if the client has disconnected or stopped reading
+     */
     void send(T message) throws InterruptedIOException {
         awaitReady();
         responses.onNext(message);

@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Calls that subscribe to the change log. Source: docs/protocol/filer.md, Subscriptions. */
+/** Handles the calls that subscribe to the change log. Source: docs/protocol/filer.md, Subscriptions. */
 final class SubscriptionCalls {
     private final ChangeLog log;
     private final Subscribers subscribers;
@@ -24,8 +24,10 @@ final class SubscriptionCalls {
     private final BooleanSupplier isStopping;
 
     /**
-     * @param self the address of this filer
-     * @param isStopping true when all subscriptions must end
+     * Creates the handler.
+     *
+     * @param self this filer's address
+     * @param isStopping returns true when all subscriptions must end
      */
     SubscriptionCalls(ChangeLog log, Ticker ticker, Supplier<String> self, BooleanSupplier isStopping) {
         this.isStopping = isStopping;
@@ -35,7 +37,11 @@ final class SubscriptionCalls {
         this.self = self;
     }
 
-    /** @param isLocal whether only changes made at this filer are sent */
+    /**
+     * Streams events to a subscriber.
+     *
+     * @param isLocal whether to send only changes made on this filer
+     */
     void subscribe(SubscribeMetadataRequest request, boolean isLocal, CallDetails call, ResponseStream<SubscribeMetadataResponse> out)
             throws StatusException, IOException {
         Place place = subscribers.enter(request, isLocal, call.caller(), self.get(), log.settledNanos())
@@ -45,7 +51,7 @@ final class SubscriptionCalls {
             new Subscription(log, ticker, request, out::send)
                     .run(() -> place.isTaken() || out.isCancelled() || isStopping.getAsBoolean());
         }
-        // Otherwise the subscriber would take this for the end of the events that it asked for.
+        // Otherwise the subscriber would mistake this for the end of the requested events.
         if (isStopping.getAsBoolean()) throw Status.UNAVAILABLE.withDescription("filer is shutting down").asException();
     }
 

@@ -33,7 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs several changes of a gateway as one transaction. If one is refused, those before it are kept. Source:
+ * Runs several gateway mutations as one transaction. If one is rejected, the preceding ones are kept. Source:
  * docs/protocol/filer.md, Object transactions.
  */
 final class TransactionCalls {
@@ -127,7 +127,10 @@ final class TransactionCalls {
         return entry.build();
     }
 
-    /** Updates an entry that refers to the first (or last) one in a directory, such as the newest version of an object. */
+    /**
+     * Updates an entry that points to the first (or last) entry in a directory, such as the latest version of an
+     * object.
+     */
     private static void recompute(EntryPath path, Entry pointer, Recompute rule, Changes changes, WriteOptions options)
             throws NamespaceException, IOException {
         EntryPath directory = EntryPath.parse(rule.getScanDir());

@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks the conditions of clients on an entry before it is changed. Pure but for the clock. Source:
+ * Evaluates client preconditions on an entry before it is modified. Has no state other than the clock. Source:
  * docs/protocol/filer.md, Write conditions.
  */
 final class WriteConditions {
-    /** The ETag of gateway objects; used instead of the one computed from the data. */
+    /** Attribute holding the ETag of gateway objects, which takes precedence over the one computed from the data. */
     private static final String GATEWAY_TAG = "Seaweed-X-Amz-ETag";
     private static final String WEAK = "W/";
 
@@ -29,7 +29,7 @@ final class WriteConditions {
         this.clock = clock;
     }
 
-    /** True if all clauses are. */
+    /** Returns a precondition that holds if all clauses hold. */
     Precondition of(WriteCondition condition) {
         return current -> {
             for (Clause clause : condition.getClausesList()) {
@@ -51,7 +51,7 @@ final class WriteConditions {
                     current.isEmpty() || !extended(current.get(), clause.getExtKey()).equals(Optional.of(clause.getExtValue()));
             case IF_EXTENDED_TIME_ELAPSED -> current.isEmpty() || !isRetained(clause, current.get());
             case IF_CHUNKS_EQUAL -> sorted(clause.getFidsList()).equals(current.map(WriteConditions::chunkIds).orElse(List.of()));
-            // Unknown conditions are never fulfilled.
+            // Unknown conditions never hold.
             case UNRECOGNIZED -> false;
         };
     }
@@ -80,7 +80,10 @@ final class WriteConditions {
         return Optional.ofNullable(entry.getExtendedMap().get(key)).map(value -> value.toStringUtf8());
     }
 
-    /** Whether the entry is under retention: one attribute has the end in seconds, another one whether it is enabled. */
+    /**
+     * Returns whether the entry is under retention. One attribute holds the end time in seconds, and another whether
+     * retention is enabled.
+     */
     private boolean isRetained(Clause clause, Entry entry) {
         boolean counts = clause.getGateKey().isEmpty()
                 || extended(entry, clause.getGateKey()).equals(Optional.of(clause.getGateValue()));

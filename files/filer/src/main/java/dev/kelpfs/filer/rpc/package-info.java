@@ -1,7 +1,7 @@
 /**
- * The gRPC service of the filer. {@link dev.kelpfs.filer.rpc.FilerService} receives the calls; one class for each group
- * of calls translates them into calls of the namespace, the change log or the masters.
- * {@link dev.kelpfs.filer.rpc.CallCompletion} converts exceptions into statuses.
+ * The filer's gRPC service. {@link dev.kelpfs.filer.rpc.FilerService} receives the calls, and one class per group of
+ * calls delegates them to the namespace, the change log or the masters. {@link dev.kelpfs.filer.rpc.CallCompletion}
+ * converts exceptions into statuses.
  */
 @NullMarked
 package dev.kelpfs.filer.rpc;

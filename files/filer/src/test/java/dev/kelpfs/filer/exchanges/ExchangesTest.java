@@ -23,16 +23,16 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * What clients of SeaweedFS rely on: exchanges that were recorded with it are played again. Where a case has a {@code quirk},
- * SeaweedFS does something else, and the case says what is right.
+ * Replays exchanges recorded against SeaweedFS to verify the behavior that its clients rely on. A case with a
+ * {@code quirk} specifies the correct behavior, from which SeaweedFS deviates.
  */
 class ExchangesTest {
-    /** Each case has paths of its own, so all of them run beside each other. */
+    /** Suites whose cases use disjoint paths and can therefore run concurrently. */
     private static final List<String> INDEPENDENT = List.of(
             "append-offset", "chunks-and-etags", "conditions-grpc", "entries-grpc", "events-grpc", "kv-locks-grpc", "listing",
             "move-copy-delete", "ranges-and-conditions", "rename-grpc", "start-options", "tagging-and-headers", "tokens",
             "transactions-grpc", "ttl", "tus", "upload-forms");
-    /** Each case replaces the rules of all paths. */
+    /** Suite in which each case replaces all path rules. */
     private static final String RULES = "path-configuration";
 
     private static final RecordedExchanges EXCHANGES = new RecordedExchanges();

@@ -25,7 +25,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Calls any method of the filer's gRPC service with JSON, and gives the answer as JSON; streams are lists. */
+/** Calls any method of the filer's gRPC service with JSON requests and responses. Streams are represented as arrays. */
 final class JsonCalls {
     private static final ServiceDescriptor SERVICE = FilerProto.getDescriptor().findServiceByName("SeaweedFiler");
     private static final int LIMIT_SECONDS = 60;
@@ -33,7 +33,9 @@ final class JsonCalls {
     private JsonCalls() {}
 
     /**
-     * @param take ends a stream of answers after so many
+     * Calls a method and returns its response.
+     *
+     * @param take the maximum number of responses to read from a stream
      * @throws CallFailed if the call failed
      */
     static JsonElement call(ManagedChannel channel, String method, JsonElement message, int take) throws Exception {
@@ -78,7 +80,7 @@ final class JsonCalls {
         return answers;
     }
 
-    /** What came, in order; the end is the stream itself. */
+    /** Queues responses in arrival order. The observer itself marks the end of the stream. */
     private static final class Responses implements StreamObserver<DynamicMessage> {
         private final BlockingQueue<Object> arrived = new LinkedBlockingQueue<>();
 

@@ -39,7 +39,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What the filer does better over HTTP than clients of SeaweedFS know it; those exchanges are replayed elsewhere. */
+/**
+ * Tests where the filer's HTTP API improves on SeaweedFS. The behavior that its clients rely on is covered by replayed
+ * exchanges elsewhere.
+ */
 class FilesOverHttpTest {
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final Duration LIMIT = Await.LONGEST;
@@ -98,7 +101,7 @@ class FilesOverHttpTest {
         assertThat(send("GET", "/one-path", "").status()).isEqualTo(404);
     }
 
-    /** What an upload asks for is done, or it is refused. */
+    /** An upload option is either honored or rejected. */
     @Test
     void noUploadSucceedsWithoutWhatItAskedFor() throws IOException {
         String form = "--m\r\nContent-Disposition: form-data; name=\"f\"; filename=\"a\"\r\n\r\nA\r\n--m--\r\n";
@@ -118,7 +121,7 @@ class FilesOverHttpTest {
         assertThat(send("PUT", "/empty", "").text()).contains("\"size\":0");
     }
 
-    /** Each of these was once answered with success, and did something else. */
+    /** Regression test: each of these requests used to report success while doing something else. */
     @Test
     void noRequestSucceedsWithoutWhatItAskedFor() throws IOException {
         assertThat(send("PUT", "/both", "one").status()).isEqualTo(201);
@@ -156,13 +159,13 @@ class FilesOverHttpTest {
         assertThat(send("PUT", "/later/a", "two").status()).isEqualTo(201);
         assertThat(send("PUT", "/brief/a?ttl=0", "kept for ever").status()).isEqualTo(400);
 
-        // Although everything below /etc is read-only and write-once now.
+        // These succeed even though everything under /etc is now read-only and write-once.
         cluster.setRules(filer, rules);
         cluster.setRules(filer, "{}");
         assertThat(send("PUT", "/brief/a?ttl=0", "x").status()).isEqualTo(201);
     }
 
-    /** The file was gone after an hour, whatever its new path. */
+    /** Regression test: a moved file expired after an hour regardless of its new path. */
     @Test
     void aMovedFileLivesAsLongAsItsNewPathSays() throws IOException {
         String rules = "{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/hour/\", \"ttl\": \"1h\", \"collection\": \"hour\"}]}";
@@ -182,7 +185,7 @@ class FilesOverHttpTest {
         assertThat(read("/moved/b")).isEqualTo("two");
         cluster.setRules(filer, "{}");
 
-        // That collection has files which are not in the bucket of its name.
+        // This collection holds files outside the bucket of the same name.
         assertThat(send("PUT", "/buckets/hour/c", "three").status()).isEqualTo(201);
         assertThat(send("DELETE", "/buckets/hour?recursive=true", "").status()).isEqualTo(204);
         assertThat(read("/hour/moved")).isEqualTo("compressed text ".repeat(100));
@@ -198,7 +201,7 @@ class FilesOverHttpTest {
         assertThat(send("POST", "/double/none?cp.from=/double", "").status()).isEqualTo(400);
     }
 
-    /** Without a word, files of one would be missing at the other. */
+    /** Otherwise each filer would silently miss the other's files. */
     @Test
     void aSecondFilerWithNamesOfItsOwnNeedsAGroup() throws Exception {
         try (Server first = cluster.filer("first", config -> config.withGroup(""))) {
@@ -222,7 +225,7 @@ class FilesOverHttpTest {
         assertThat(send("PUT", "/owned?tagging", "", "Seaweed-X-Amz-Owner", "eve").status()).isEqualTo(400);
     }
 
-    /** Otherwise caches would keep the old content. */
+    /** Otherwise caches would keep serving the old content. */
     @Test
     void theTagOfAnObjectGoesWithItsContent() throws Exception {
         assertThat(send("PUT", "/object", "one", "Seaweed-X-Amz-ETag", "0123").status()).isEqualTo(201);
@@ -270,7 +273,7 @@ class FilesOverHttpTest {
         byte[] content = new Seed(2).bytes(20 << 20);
         String length = Integer.toString(content.length);
         String upload = send("POST", "/.tus/resumed", "", "Tus-Resumable", "1.0.0", "Upload-Length", length).headers().get("location");
-        // More than fits into the buffers between here and the filer.
+        // Send more than the buffers between the client and the filer can hold.
         breakOff("PATCH " + upload + " HTTP/1.1\r\nHost: x\r\nTus-Resumable: 1.0.0\r\nUpload-Offset: 0\r\nContent-Type: "
                 + TusHeaders.CONTENT_TYPE + "\r\nContent-Length: " + length + "\r\n\r\n"
                 + new String(content, 0, content.length - 1, ISO_8859_1));
@@ -287,7 +290,7 @@ class FilesOverHttpTest {
         assertThat(RawHttpClient.send(filer.address().http(), "GET", "/resumed", Map.of(), new byte[0]).body()).isEqualTo(content);
     }
 
-    /** Sends the beginning of a request and goes away. */
+    /** Sends the start of a request and disconnects. */
     private static void breakOff(String beginning) throws IOException {
         try (Socket socket = new Socket(filer.address().host(), filer.address().httpPort())) {
             socket.getOutputStream().write(beginning.getBytes(ISO_8859_1));
@@ -375,7 +378,7 @@ class FilesOverHttpTest {
         assertThat(form("/page/", "do=rename&name=none&to=x").text()).contains("Operation failed");
     }
 
-    /** Any page could delete files through the browser of a visitor who reaches the filer. */
+    /** Otherwise any web page could delete files through the browser of a visitor who can reach the filer. */
     @Test
     void pagesOfOtherSitesChangeNothing() throws IOException {
         assertThat(send("PUT", "/target", "x").status()).isEqualTo(201);
@@ -448,7 +451,7 @@ class FilesOverHttpTest {
         }
     }
 
-    /** Sends the head of an upload; the filer asks for the body when the upload may begin. */
+    /** Sends the headers of an upload. The filer responds with 100 Continue once the upload is admitted. */
     private static Socket announce(Server server, String path, int bytes) throws IOException {
         Socket socket = new Socket(server.address().host(), server.address().httpPort());
         socket.getOutputStream().write(("PUT " + path + " HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\nContent-Length: " + bytes
@@ -473,11 +476,11 @@ class FilesOverHttpTest {
         assertThat(RawHttpClient.send(slow.address().http(), "PUT", "/file", Map.of(), content).status()).isEqualTo(201);
         long start = System.nanoTime();
         assertThat(RawHttpClient.send(slow.address().http(), "GET", "/file", Map.of(), new byte[0]).body()).isEqualTo(content);
-        // All but the last piece, of 64 KiB at most, are due before the end.
+        // Every piece except the last (at most 64 KiB) is throttled before the download completes.
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(400));
     }
 
-    /** Browsers ask for each method and header that is not simple, and {@code *} does not stand for {@code Authorization}. */
+    /** Browsers preflight every non-simple method and header, and {@code *} does not cover {@code Authorization}. */
     @Test
     void pagesOfOtherSitesMayUploadWithTokensAndResume() throws IOException {
         String[] preflight = {

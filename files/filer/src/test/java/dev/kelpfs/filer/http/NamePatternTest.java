@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Patterns for names in listings. */
+/** Tests name patterns in listings. */
 class NamePatternTest {
     @ParameterizedTest
     @CsvSource(quoteCharacter = '"', value = {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What a request asks for beside its content is done, or the request is refused and changes nothing. */
+/** Tests that request options are either honored, or the request is rejected without side effects. */
 class RequestOptionsTest {
     private static final String FORM = "multipart/form-data; boundary=m";
 
@@ -75,7 +75,9 @@ class RequestOptionsTest {
         return answer.text();
     }
 
-    /** The time to live counted from the creation of the replaced file, so that the new one was gone at once. */
+    /**
+     * Regression test: the TTL counted from the creation of the overwritten file, so the new file expired immediately.
+     */
     @Test
     void aFileThatReplacesAnOldOneLivesItsFullTime() throws IOException {
         create("old", entry -> entry);
@@ -89,7 +91,7 @@ class RequestOptionsTest {
         assertThat(send("PUT", "/long?ttl=137y", "x").status()).isEqualTo(400);
     }
 
-    /** A delete marker or an old version that expires would bring an old state back. */
+    /** If a delete marker or an old version expired, an earlier state would reappear. */
     @Test
     void rulesGiveFilesInBucketsWithVersionsNoTimeToLive() throws IOException {
         String rules = "{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/buckets/kept/\", \"ttl\": \"1h\"},"
@@ -106,7 +108,7 @@ class RequestOptionsTest {
         assertThat(read("/buckets/usual/new?metadata=true")).contains("\"TtlSec\":3600,");
     }
 
-    /** The data of a copy was stored for as long as the source, also if the copy kept the entry of a file that does not expire. */
+    /** Regression test: copied data kept the source's TTL even when the copy kept the entry of a file without a TTL. */
     @Test
     void copiedDataLivesAsLongAsItsEntry() throws IOException {
         assertThat(send("PUT", "/short?ttl=3m", "short").status()).isEqualTo(201);
@@ -184,7 +186,7 @@ class RequestOptionsTest {
         assertThat(send("PUT", "/empty.gz", "", "Content-Encoding", "gzip").status()).isEqualTo(201);
     }
 
-    /** S3 went on to answer with the latest version, and nobody saw what was stored past it. */
+    /** Regression test: S3 kept serving the latest version, so data written around the gateway was never visible. */
     @Test
     void objectsWithVersionsAreLeftToTheGateway() throws IOException {
         create("buckets/versioned", entry -> entry.setIsDirectory(true)
@@ -218,7 +220,7 @@ class RequestOptionsTest {
         assertThat(send("GET", "/nowhere", "").status()).isEqualTo(200);
     }
 
-    /** Without its remote content, a changed or copied file would begin with zeros. */
+    /** Without its remote content, a modified or copied file would start with zeros. */
     @Test
     void aFileWhoseContentIsElsewhereIsNotChangedWithoutIt() throws IOException {
         create("remote", entry -> entry.setRemoteEntry(
@@ -237,7 +239,10 @@ class RequestOptionsTest {
         assertThat(send("GET", "/no-data", "").status()).isEqualTo(404);
     }
 
-    /** A file there was taken for a bucket: its name was refused, or it got a collection of its own, which nothing deleted. */
+    /**
+     * Regression test: a file there was treated as a bucket, so its name was rejected or it got a dedicated collection
+     * that was never deleted.
+     */
     @Test
     void aPlainFileBesideTheBucketsIsNoBucket() throws IOException {
         assertThat(send("PUT", "/buckets/README.txt", "about").status()).isEqualTo(201);
@@ -268,7 +273,7 @@ class RequestOptionsTest {
         }
     }
 
-    /** Volumes were made for the data before the name was refused. */
+    /** Regression test: volumes were created for the data before the bucket name was rejected. */
     @Test
     void aBucketWithAWrongNameCostsNothing() throws IOException {
         assertThat(send("PUT", "/source", "x").status()).isEqualTo(201);
@@ -289,7 +294,7 @@ class RequestOptionsTest {
         }
     }
 
-    /** Headers of a resumable upload belong to the file. */
+    /** The headers of a resumable upload are stored with the file. */
     @Test
     void aResumableUploadKeepsItsHeaders() throws IOException {
         String[] create = {"Tus-Resumable", "1.0.0", "Upload-Length", "1", "Content-Type", TusHeaders.CONTENT_TYPE, "Seaweed-Owner", "me"};

@@ -27,8 +27,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /**
- * Three filers get random changes and hear of each other in random order, with interruptions, restarts and power losses. At every moment
- * all files have their data. In the end the filers are equal, nothing that was stored is missing, and nothing that was deleted is back.
+ * Applies random changes to three filers that replicate from each other in random order, with interruptions, restarts
+ * and power losses. Every file must have its data at all times. In the end the filers must converge, with no stored
+ * file missing and no deleted file resurrected.
  */
 class ReplicatedHistoryTest {
     private static final int FILERS = 3;
@@ -47,10 +48,10 @@ class ReplicatedHistoryTest {
         private final AtomicLong clock = new AtomicLong(1_800_000_000_000L);
         private final Set<FileId> volumes = ConcurrentHashMap.newKeySet();
         private final List<SimulatedFiler> filers = new ArrayList<>();
-        /** Files that nobody else changes, with their data. */
+        /** Files that are not changed concurrently, mapped to their data. */
         private final Map<EntryPath, FileId> stored = new HashMap<>();
         private final Map<EntryPath, FileId> deleted = new HashMap<>();
-        /** Data of uploads that were broken off, with the filer that was asked. */
+        /** Data of aborted uploads, mapped to the filer that received the upload. */
         private final Map<FileId, SimulatedFiler> orphans = new HashMap<>();
         private final List<String> story = new ArrayList<>();
         private int chunks;
@@ -72,7 +73,8 @@ class ReplicatedHistoryTest {
                 step(filers.get(random.nextInt(FILERS)));
             }
             for (SimulatedFiler filer : filers) filer.restart(false);
-            // A directory that gets contents here and goes there is sent again, so that it takes some rounds.
+            // A directory that gains entries on one filer and is deleted on another is resent, so convergence takes
+            // several rounds.
             for (int i = 0; i < 6; i++) {
                 clock.addAndGet(60_000);
                 for (SimulatedFiler filer : filers) followAll(filer);
@@ -137,10 +139,10 @@ class ReplicatedHistoryTest {
             }
         }
 
-        /** It catches up before it serves, as a filer does. */
+        /** Simulates a power loss. Like a real filer, the restarted one catches up before it serves. */
         private void losePower(SimulatedFiler filer) throws Exception {
             tell(filer, "loses power");
-            // What nobody else has heard of is lost.
+            // Changes that were not replicated to another filer are lost.
             for (EntryPath path : List.copyOf(stored.keySet())) {
                 boolean isElsewhere = false;
                 for (SimulatedFiler other : filers) isElsewhere |= other != filer && other.names.find(path).isPresent();
@@ -203,7 +205,7 @@ class ReplicatedHistoryTest {
                     }
                 }
             } catch (NamespaceException refused) {
-                // Such as a file in place of a directory.
+                // For example, a file would replace a directory.
                 story.add("refused");
             }
         }

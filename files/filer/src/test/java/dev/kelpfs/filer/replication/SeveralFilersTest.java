@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Filers of one group, each with a store of its own. */
+/** Tests filers in the same group, each with a separate store. */
 class SeveralFilersTest {
     private static final Duration LIMIT = Await.LONGEST;
     private static final int MANY = 50;
@@ -67,7 +67,7 @@ class SeveralFilersTest {
         }
     }
 
-    /** It may have files that were deleted meanwhile, and nobody would ever get what is changed there. */
+    /** It may still have files that have since been deleted, and its changes would never be replicated. */
     @Test
     void aFilerThatWasForgottenDoesNotStartWithItsOldNames() throws Exception {
         Server stays = member("stays", "forgetting");
@@ -89,7 +89,7 @@ class SeveralFilersTest {
         }
     }
 
-    /** While the other one seems to answer, it is refused. */
+    /** Tries to evict a filer. The request is rejected while that filer still appears to be alive. */
     private static boolean isForgotten(FilerReplicationGrpc.FilerReplicationBlockingStub filer, ForgetFilerRequest gone) {
         try {
             filer.forget(gone);
@@ -127,7 +127,7 @@ class SeveralFilersTest {
                 RealDisk.create(), InstantSource.system(), Ticker.system(), new SecureRandom(), channels));
     }
 
-    /** The old filer serves all the time; the new one goes on where the copy ended. */
+    /** The old filer serves throughout, and the new one resumes where the copy ended. */
     @Test
     void namesMoveToAnotherStore() throws Exception {
         Server server = member("old", "moving");

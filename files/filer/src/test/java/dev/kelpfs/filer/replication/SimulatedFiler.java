@@ -39,11 +39,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A filer without threads and network: it follows others, deletes data, creates the events for the contents of renamed directories and
- * loses power when it is told to.
+ * A filer without threads or networking. On the test's command, it follows other filers, deletes data, publishes events
+ * for the contents of renamed directories, or loses power.
  */
 final class SimulatedFiler implements AutoCloseable {
-    /** Ends a stream in the middle. */
+    /** Aborts a stream midway. */
     private static final class Enough extends IOException {
         private static final long serialVersionUID = 1;
     }
@@ -60,7 +60,7 @@ final class SimulatedFiler implements AutoCloseable {
     ChangeLog log;
     Namespace names;
 
-    /** What is synced survives a power loss. */
+    /** A store whose synced state survives a power loss. */
     private final class SyncedStore extends MemoryStore {
         @Override
         public void sync() {
@@ -68,14 +68,18 @@ final class SimulatedFiler implements AutoCloseable {
         }
     }
 
-    /** @param volumes all data that is stored, for all filers */
+    /**
+     * Creates a filer with an empty store.
+     *
+     * @param volumes the ids of all stored data, shared by all filers
+     */
     SimulatedFiler(AtomicLong clockMillis, long skewMillis, Random random, Set<FileId> volumes) throws IOException {
         this.clockMillis = clockMillis;
         this.skewMillis = skewMillis;
         this.random = random;
         this.volumes = volumes;
         open();
-        // The signature is there before anybody uses the filer.
+        // The signature is persisted before the filer is used.
         synced = store.copy();
     }
 
@@ -89,16 +93,16 @@ final class SimulatedFiler implements AutoCloseable {
         deletions = new SimulatedDeletions(store, names, log, others, ticker, volumes);
     }
 
-    /** Completes renames of directories. */
+    /** Completes pending directory renames. */
     void finishMoves() {
         moves.runAll();
     }
 
-    /** The same before a change, if it would have to wait for one of them. */
+    /** Completes pending directory renames if a change to these paths would block on one of them. */
     void finishMoves(Collection<EntryPath> changed) throws IOException {
         for (JournalRecord open : log.moves().recorded()) {
             DirectoryMove move = DirectoryMove.parseFrom(open.bytes());
-            // A new parent directory of the new path is locked, too.
+            // A newly created parent of the destination is locked too.
             List<EntryPath> locked = List.of(top(EntryPath.parse(move.getFrom())), top(EntryPath.parse(move.getTo())));
             if (changed.stream().anyMatch(path -> locked.contains(top(path)))) finishMoves();
         }
@@ -112,26 +116,34 @@ final class SimulatedFiler implements AutoCloseable {
         synced = store.copy();
     }
 
-    /** @param losesPower whether changes since the last sync are lost, too */
+    /**
+     * Restarts the filer.
+     *
+     * @param losesPower whether changes since the last sync are lost
+     */
     void restart(boolean losesPower) throws IOException {
         names.close();
         store = (losesPower ? synced : store).copyTo(new SyncedStore());
         open();
     }
 
-    /** Deletes the data that is due; the store is synced first, as always. */
+    /** Deletes the data that is due, after syncing the store as a real filer does. */
     void deleteData() {
         sync();
         deletions.run();
     }
 
-    /** Something that happens while a stream is under way. */
+    /** An action that runs while a stream is in progress. */
     @FunctionalInterface
     interface Meanwhile {
         void run() throws IOException;
     }
 
-    /** Applies changes of another filer, all or only some messages. @param meanwhile runs after each message */
+    /**
+     * Applies up to the given number of messages from another filer's change stream.
+     *
+     * @param meanwhile runs after each message
+     */
     void follow(SimulatedFiler other, int messages, Meanwhile meanwhile) throws IOException, NamespaceException {
         ByteString key = PeerFollower.positionKey(other.log.signature());
         LogPosition since = PeerFollower.position(store, other.log.signature());
@@ -139,7 +151,7 @@ final class SimulatedFiler implements AutoCloseable {
                 .setSinceNs(since.nanos()).setStart(since.start()).build();
         log.recordVersions();
         others.add(other.log.signature(), "filer " + other.log.signature());
-        // Each look at the clock is later than a stream waits for anything.
+        // Each clock read advances time past any timeout that a stream uses.
         AtomicLong seconds = new AtomicLong();
         Ticker ticker = () -> TimeUnit.SECONDS.toNanos(seconds.addAndGet(100));
         List<PathStates> sent = new ArrayList<>();
@@ -148,7 +160,7 @@ final class SimulatedFiler implements AutoCloseable {
                 sent.add(message);
                 if (message.getComplete() || sent.size() == messages) throw new Enough();
                 meanwhile.run();
-                // A stream is not complete before.
+                // A stream cannot complete until the renames have finished.
                 if (message.getStatesCount() == 0 || random.nextBoolean()) other.finishMoves();
             }).run(() -> false);
         } catch (Enough stopped) {
@@ -169,7 +181,7 @@ final class SimulatedFiler implements AutoCloseable {
         }
     }
 
-    /** All files with the ids of their data. */
+    /** Returns all files, mapped to the ids of their data. */
     Map<EntryPath, List<FileId>> files() throws IOException, NamespaceException {
         Map<EntryPath, List<FileId>> files = new HashMap<>();
         names.walk(EntryPath.ROOT, new TreeVisitor() {

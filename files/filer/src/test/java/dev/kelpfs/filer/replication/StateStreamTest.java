@@ -32,7 +32,7 @@ class StateStreamTest {
     private static final int MESSAGES = 10;
     private static final int EVENTS = 1000;
 
-    /** Runs something whenever a stream is about to look whether there is more. */
+    /** Runs a hook whenever a stream is about to check for more changes. */
     private static final class BusyStore extends MemoryStore {
         private Runnable meanwhile = () -> { };
 
@@ -59,7 +59,7 @@ class StateStreamTest {
         names.close();
     }
 
-    /** A filer that starts would wait for ever. */
+    /** Otherwise a starting filer would wait forever. */
     @Test
     void aStreamCatchesUpWhileSomebodyWritesAllTheTime() throws Exception {
         create("/before");
@@ -71,7 +71,7 @@ class StateStreamTest {
         assertThat(sent).as("otherwise data would never be deleted").filteredOn(PathStates::getPassedMark).hasSizeGreaterThan(1);
     }
 
-    /** Who copies the names gives up when nothing comes for long, and a month of events takes long. */
+    /** A client that copies the metadata times out on a long silence, and scanning a month of events is slow. */
     @Test
     void somethingComesWhileEventsAreReadThatNobodyNeeds() throws Exception {
         for (int i = 0; i < EVENTS; i++) create("/file");

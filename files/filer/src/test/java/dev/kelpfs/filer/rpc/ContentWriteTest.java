@@ -54,11 +54,11 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** Pieces that a single writer adds to its file. */
+/** Tests pieces that a single writer appends to its file. */
 class ContentWriteTest {
     private static final EntryPath PATH = EntryPath.parse("/log");
 
-    /** It was cut in two then, and only its beginning was added to the file. */
+    /** Regression test: the piece was split in two, and only the first part was added to the file. */
     @Test
     void aPieceStaysWholeWhileTheMemoryForUploadsIsFull() throws Exception {
         ChunkMemory memory = new ChunkMemory(128 << 10);
@@ -125,7 +125,7 @@ class ContentWriteTest {
         }
     }
 
-    /** The upload of somebody else, who keeps half of the memory. */
+    /** Returns the stream of another upload, which blocks while holding half of the memory. */
     private static InputStream waiting(CountDownLatch begun, CountDownLatch over) {
         return new InputStream() {
             @Override

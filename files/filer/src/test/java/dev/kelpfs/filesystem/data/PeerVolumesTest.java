@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
-/** A filer whose volume server is another process. */
+/** Tests a filer whose volume server runs in another process. */
 class PeerVolumesTest {
     @Test
     void chunksAreStoredAndReadOverKeptConnections() throws Exception {

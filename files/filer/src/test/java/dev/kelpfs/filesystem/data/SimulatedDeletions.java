@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Deletes what a filer has noted, without a thread of its own, at volumes that are a set of ids. */
+/** Runs a filer's queued data deletions on the calling thread, against volumes modeled as a set of ids. */
 public final class SimulatedDeletions {
     private final Set<FileId> volumes;
     private final DataDeletions deletions;
@@ -27,7 +27,7 @@ public final class SimulatedDeletions {
                 new ReadsInProgress(), EntryPath.parse("/buckets"), ticker);
     }
 
-    /** Deletes what is due now. */
+    /** Deletes all data that is currently due. */
     public void run() {
         while (deletions.deleteBatch()) { }
     }

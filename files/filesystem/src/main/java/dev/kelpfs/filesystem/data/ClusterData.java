@@ -36,10 +36,10 @@ import java.util.stream.Collectors;
 /**
  * The data of a filer's files in its cluster.
  *
- * @param masters a client that gives up soon, because others wait while it asks
- * @param group of the filers that have the same names; may be empty
- * @param store signature of the store with the names here
- * @param usual the collection of files without a bucket and a rule; may be empty
+ * @param masters a client that fails fast, because other requests wait on its calls
+ * @param group the group of filers that share this namespace; may be empty
+ * @param store the signature of the local metadata store
+ * @param defaultCollection the collection for files with no bucket or rule; may be empty
  */
 public record ClusterData(KelpClient masters, String group, int store, String usual, ChunkStore chunks, PathPlacement placement)
         implements StoredData {
@@ -55,7 +55,7 @@ public record ClusterData(KelpClient masters, String group, int store, String us
         try {
             List<KnownNames> remembered = masters.filers();
             if (!remembered.isEmpty()) return remembered.stream().allMatch(names -> isOfThisFiler(names.getFiler()));
-            // In this order, a filer that comes meanwhile counts as another one.
+            // With the calls in this order, a filer that joins in between counts as foreign.
             Set<String> known = filers(group);
             return known.containsAll(filers(EVERY_GROUP));
         } catch (IOException unknown) {
@@ -63,7 +63,10 @@ public record ClusterData(KelpClient masters, String group, int store, String us
         }
     }
 
-    /** Filers of a group follow each other. One without a group stands alone, also beside those of SeaweedFS. */
+    /**
+     * Returns whether a filer shares this namespace. Filers in a group replicate from each other; one without a group
+     * is standalone, even alongside SeaweedFS filers.
+     */
     private boolean isOfThisFiler(RegisteredFiler other) {
         return other.getStore() == store || (!group.isEmpty() && other.getGroup().equals(group));
     }
@@ -82,7 +85,10 @@ public record ClusterData(KelpClient masters, String group, int store, String us
         return isKnown ? count(collection) : 0;
     }
 
-    /** Copies count once. Coded volumes are old ones, which no new bucket has made. */
+    /**
+     * Counts the files in a collection, counting replicas once. Erasure-coded volumes are old, so they cannot have been
+     * created by a new bucket.
+     */
     private long count(String collection) throws IOException {
         Map<Integer, Long> files = new HashMap<>();
         for (DiskInfo disk : disks()) {
@@ -103,7 +109,7 @@ public record ClusterData(KelpClient masters, String group, int store, String us
                 .map(DataNodeInfo::getDiskInfosMap).flatMap(disks -> disks.values().stream()).toList();
     }
 
-    /** Bytes are copied as they are stored, so that encrypted ones need no key. Lists of chunks are resolved. */
+    /** Copies the chunks as stored, so encrypted data needs no key. Manifests are resolved. */
     @Override
     public List<FileChunk> copy(EntryPath path, List<FileChunk> old, Ttl ttl) throws IOException {
         List<FileChunk> all = new ArrayList<>();
@@ -129,7 +135,7 @@ public record ClusterData(KelpClient masters, String group, int store, String us
             content = in.readAllBytes();
         }
         FileId copy = chunks.put(new StoredForm(content, false, false), place);
-        // What is not encrypted was inflated on the way.
+        // Unencrypted data was inflated when it was read.
         return chunk.toBuilder().clearFid().setFileId(copy.toString())
                 .setIsCompressed(chunk.getIsCompressed() && !chunk.getCipherKey().isEmpty()).build();
     }

@@ -6,7 +6,7 @@ import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Counts what goes through it, and notes whether it failed. */
+/** A sink that counts the bytes written and records whether a write failed. */
 final class CountingSink implements BodySink {
     private final BodySink sink;
     private boolean used;
@@ -17,17 +17,17 @@ final class CountingSink implements BodySink {
         this.sink = sink;
     }
 
-    /** Bytes that were written completely. */
+    /** Returns the number of bytes fully written. */
     long bytes() {
         return bytes;
     }
 
-    /** Whether there was a write, even one that failed. */
+    /** Returns whether any write was attempted, even one that failed. */
     boolean isUsed() {
         return used;
     }
 
-    /** Whether a write failed. */
+    /** Returns whether a write failed. */
     boolean hasFailed() {
         return failed;
     }

@@ -26,8 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the data in the deletion journal, in one thread. The store is synced first, or a power loss could restore an
- * entry without its data. Failed deletions stay in the journal and are retried with exponential backoff.
+ * Deletes the data listed in the deletion journal, on a single thread. The store is synced first, because a power loss
+ * could otherwise restore an entry whose data is gone. Failed deletions stay in the journal and are retried with
+ * exponential backoff.
  */
 public final class DataDeletions implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataDeletions.class);
@@ -37,7 +38,7 @@ public final class DataDeletions implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
     private static final Duration MAX_PAUSE = Duration.ofMinutes(5);
-    /** Deleted data is kept for a download no longer than this. */
+    /** Maximum time that deleted data is retained for an in-progress download. */
     private static final long LONGEST_READ_NANOS = Duration.ofHours(1).toNanos();
 
     private final EntryStore store;
@@ -49,22 +50,26 @@ public final class DataDeletions implements AutoCloseable {
     private final Thread thread = Thread.ofVirtual().name("kelp-filer-deletions").unstarted(this::run);
     private final KnownFilers others;
     private final ReferencedChunkCheck needed;
-    /** Number of the last record that was tried. */
+    /** Number of the last record attempted. */
     private long position;
-    /** Number of the last record that was searched for a collection. */
+    /** Number of the last record scanned for a collection deletion. */
     private long searched;
-    /** Whether some deletions failed; they are retried at {@link #againNanos}. */
+    /** Whether some deletions failed. They are retried at {@link #retryAtNanos}. */
     private boolean hasLeftovers;
     private long againNanos;
     private Duration pause = FIRST_PAUSE;
 
-    /** Records that are tried together, with their numbers. */
+    /** Records that are processed together, with their numbers. */
     private record Batch(List<Long> numbers, List<DataDeletion> deletions) {
         Batch() {
             this(new ArrayList<>(), new ArrayList<>());
         }
 
-        /** @return whether there is room for more */
+        /**
+         * Adds a record.
+         *
+         * @return whether the batch can take more
+         */
         boolean add(long number, DataDeletion deletion) {
             numbers.add(number);
             deletions.add(deletion);
@@ -75,7 +80,11 @@ public final class DataDeletions implements AutoCloseable {
     /** Deletes data. */
     @FunctionalInterface
     interface Servers {
-        /** @return for each deletion, why some of its data may still exist; empty if all is deleted */
+        /**
+         * Deletes the data of each deletion.
+         *
+         * @return for each deletion, the reason some data may remain, or empty if all of it was deleted
+         */
         List<Optional<String>> delete(List<DataDeletion> deletions);
     }
 
@@ -93,8 +102,10 @@ public final class DataDeletions implements AutoCloseable {
     }
 
     /**
-     * @param others filers that must have applied a change before its data is deleted
-     * @param reads downloads in progress; their data is deleted after they have ended
+     * Starts the deletion thread.
+     *
+     * @param knownFilers the filers that must apply a change before its data is deleted
+     * @param reads in-progress downloads, whose data is deleted only after they finish
      * @param buckets the parent directory of all buckets
      */
     public static DataDeletions start(
@@ -125,7 +136,7 @@ public final class DataDeletions implements AutoCloseable {
                 if (deleteBatch()) continue;
                 if (!hasLeftovers) pause = FIRST_PAUSE;
                 log.awaitAfter(before, hasLeftovers ? Duration.ofNanos(Math.max(0, againNanos - ticker.nanos())) : pause);
-                // Collects more deletions, to need fewer requests. But somebody may wait to make a bucket again.
+                // Linger to batch deletions into fewer requests, unless a client may be waiting to recreate a bucket.
                 if (hasLeftovers || log.droppedCollections().isEmpty()) Thread.sleep(COLLECTING);
             }
         } catch (InterruptedException closing) {
@@ -133,7 +144,11 @@ public final class DataDeletions implements AutoCloseable {
         }
     }
 
-    /** @return false if there is nothing left to do now */
+    /**
+     * Processes one batch.
+     *
+     * @return false if there is currently nothing to do
+     */
     boolean deleteBatch() {
         try {
             Batch collections = collections();
@@ -168,7 +183,7 @@ public final class DataDeletions implements AutoCloseable {
         return true;
     }
 
-    /** A bucket that another filer has made again keeps its collection. */
+    /** Drops the collection deletions of buckets that another filer has recreated. */
     private List<DataDeletion> withoutBuckets(List<DataDeletion> deletions) throws IOException {
         List<DataDeletion> safe = new ArrayList<>();
         for (DataDeletion deletion : deletions) {
@@ -189,7 +204,7 @@ public final class DataDeletions implements AutoCloseable {
         pause = longer.compareTo(MAX_PAUSE) < 0 ? longer : MAX_PAUSE;
     }
 
-    /** The next records up to this position, with what is needed again among what they keep. */
+    /** Returns the next records up to the given position, with any chunks that are referenced again marked as kept. */
     private Batch due(long deletable) throws IOException {
         Batch noted = new Batch();
         store.read(Journal.DELETIONS, position, record -> record.number() <= deletable && noted.add(record.number(), deletion(record)));
@@ -208,7 +223,10 @@ public final class DataDeletions implements AutoCloseable {
         return due;
     }
 
-    /** Deletions of collections do not wait: a bucket of the same name may be made again. */
+    /**
+     * Returns the pending collection deletions. They are not delayed, because a bucket with the same name may be
+     * recreated.
+     */
     private Batch collections() throws IOException {
         Batch batch = new Batch();
         store.read(Journal.DELETIONS, Math.max(position, searched), record -> {
@@ -228,7 +246,7 @@ public final class DataDeletions implements AutoCloseable {
         }
     }
 
-    /** Stops; the remaining data is deleted after the next start. */
+    /** Stops the thread. Any remaining data is deleted after the next startup. */
     @Override
     public void close() {
         thread.interrupt();

@@ -22,7 +22,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes chunks at the volume servers, including the chunks that manifests list. Can be repeated. */
+/** Deletes chunks from the volume servers, including the chunks listed in manifests. Idempotent. */
 final class DataServers {
     private static final Logger LOG = LoggerFactory.getLogger(DataServers.class);
 
@@ -30,7 +30,11 @@ final class DataServers {
     private final Optional<LocalVolumes> local;
     private final ChunkManifests manifests;
 
-    /** @param local the volume server in the same process, if there is one */
+    /**
+     * Creates a deleter.
+     *
+     * @param local the in-process volume server, if any
+     */
     DataServers(KelpClient client, Optional<LocalVolumes> local, ChunkManifests manifests) {
         this.local = local;
         this.client = client;
@@ -38,13 +42,17 @@ final class DataServers {
     }
 
     /**
-     * The files to delete for one deletion.
+     * The files to remove for one deletion.
      *
-     * @param lists manifests; deleted last, because a retry needs their lists
+     * @param lists the manifests, which are deleted last because a retry needs their chunk lists
      */
     private record Plan(Set<FileId> data, Set<FileId> lists) {}
 
-    /** @return for each deletion, why some of its data may still exist; empty if all is deleted */
+    /**
+     * Deletes the data of each deletion.
+     *
+     * @return for each deletion, the reason some data may remain, or empty if all of it was deleted
+     */
     List<Optional<String>> delete(List<DataDeletion> deletions) {
         List<Optional<String>> problems = new ArrayList<>();
         List<Plan> plans = new ArrayList<>();
@@ -79,7 +87,7 @@ final class DataServers {
         }));
     }
 
-    /** True if the manifest does not exist. An earlier try deleted it then, after all chunks that it lists. */
+    /** Returns whether the manifest is gone. If so, an earlier attempt deleted it after all the chunks it listed. */
     private boolean isDeleted(FileChunk manifest) throws IOException {
         Optional<FileId> id = ChunkIds.of(manifest);
         return id.isEmpty() || client.info(id.get()).isEmpty();
@@ -91,7 +99,7 @@ final class DataServers {
         LOG.info("deleted collection {} along with its bucket", name);
     }
 
-    /** Deletes these files of all plans without errors, in batches. */
+    /** Batch-deletes the selected files of every plan that has no error so far. */
     private void delete(List<Plan> plans, Function<Plan, Set<FileId>> part, List<Optional<String>> problems) {
         Set<FileId> ids = new HashSet<>();
         for (int i = 0; i < plans.size(); i++) {
@@ -105,7 +113,11 @@ final class DataServers {
         }
     }
 
-    /** @return the files that may still exist, with the reasons */
+    /**
+     * Deletes files.
+     *
+     * @return the files that may still exist, with the reasons
+     */
     private Map<FileId, String> deleteAll(Collection<FileId> ids) {
         Map<FileId, String> left = new HashMap<>();
         Collection<FileId> others = local.isPresent() ? local.get().delete(ids) : ids;

@@ -24,17 +24,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reserves the ids of small chunks in groups, so that one request to a master and one write to the store serve many of them. The more
- * chunks are written, the larger the groups. All ids are recorded before they are used ({@link ChangeLog#beginUploads}), so that data
- * without an entry is deleted also after a crash. Safe for all threads; calls may block.
+ * Reserves ids for small chunks in batches, so that one master request and one store write serve many chunks. The batch
+ * size grows with the write rate. All ids are recorded before use ({@link ChangeLog#beginUploads}), so orphaned data is
+ * deleted even after a crash. Thread-safe; calls may block.
  */
 public final class FileIdLeases implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FileIdLeases.class);
-    /** For larger chunks, the request to the master costs little beside storing them, and their volumes fill up sooner. */
+    /** For larger chunks, the master request is cheap compared to storing them, and their volumes fill up sooner. */
     private static final int SMALL_BYTES = 256 << 10;
     private static final int MAX_GROUP = 1024;
     private static final int MAX_PLACEMENTS = 256;
-    /** Short, because a volume may become full or be moved meanwhile. */
+    /** Kept short because a volume may fill up or move in the meantime. */
     private static final Duration LIFE = Duration.ofSeconds(10);
 
     private final KelpClient client;
@@ -43,7 +43,11 @@ public final class FileIdLeases implements AutoCloseable {
     private final RandomGenerator random;
     private final ConcurrentMap<Placement, Lease> leases = new ConcurrentHashMap<>();
 
-    /** @param random for cookies; secure */
+    /**
+     * Creates a lease pool.
+     *
+     * @param random generates cookies; must be cryptographically secure
+     */
     public FileIdLeases(KelpClient client, ChangeLog log, Ticker ticker, RandomGenerator random) {
         this.client = client;
         this.log = log;
@@ -51,7 +55,7 @@ public final class FileIdLeases implements AutoCloseable {
         this.random = random;
     }
 
-    /** The reserved ids of one placement. Its fields are guarded by its lock. */
+    /** The reserved ids for one placement. Its fields are guarded by its lock. */
     private static final class Lease {
         final ReentrantLock lock = new ReentrantLock();
         @GuardedBy("lock")
@@ -60,22 +64,22 @@ public final class FileIdLeases implements AutoCloseable {
         int group;
         @GuardedBy("lock")
         long startNanos;
-        /** Whether each id needs its own token, and so its own request. Not guarded. */
+        /** Whether each id needs its own token, and therefore its own request. Not guarded by the lock. */
         volatile boolean hasTokens;
-        /** The latest failure, which all get who have waited for it. */
+        /** The most recent failure, which is rethrown to all threads that were waiting for that request. */
         @GuardedBy("lock")
         @Nullable IOException failure;
         @GuardedBy("lock")
         long failedNanos;
     }
 
-    /** An id for a chunk of this size, which is recorded as an upload. */
+    /** Returns an id for a chunk of the given size, already recorded as an upload. */
     Assignment next(Placement placement, int bytes) throws IOException {
         if (bytes > SMALL_BYTES) return reserve(placement, 1).getFirst();
         if (leases.size() >= MAX_PLACEMENTS && !leases.containsKey(placement)) close();
         Lease lease = leases.computeIfAbsent(placement, same -> new Lease());
         if (lease.hasTokens) {
-            // Without the lock, or each upload would wait for the requests of all others.
+            // Do not hold the lock, or every upload would wait for the requests of all the others.
             Assignment single = reserve(placement, 1).getFirst();
             lease.hasTokens = !single.token().isEmpty();
             return single;
@@ -83,13 +87,14 @@ public final class FileIdLeases implements AutoCloseable {
         long askedNanos = ticker.nanos();
         lease.lock.lock();
         try {
-            // Released meanwhile, or found to need tokens.
+            // The lease was released in the meantime, or turned out to need tokens.
             if (leases.get(placement) != lease || lease.hasTokens) return reserve(placement, 1).getFirst();
             if (lease.failure != null && lease.failedNanos - askedNanos > 0) throw lease.failure;
             boolean isOld = ticker.since(lease.startNanos).compareTo(LIFE) > 0;
             if (isOld) release(lease);
             if (lease.ids.isEmpty()) {
-                // Those who wait for the lock need one each. With doubling alone, 64 of them would wait for seven requests.
+                // Each thread waiting for the lock needs an id. With doubling alone, 64 waiters would need seven
+                // requests.
                 long needed = 1L + lease.lock.getQueueLength();
                 lease.group = Math.clamp(Math.max(isOld ? 1 : 2L * lease.group, needed), 1, MAX_GROUP);
                 fill(lease, placement);
@@ -106,7 +111,7 @@ public final class FileIdLeases implements AutoCloseable {
             lease.ids.addAll(reserve(placement, lease.group));
             lease.startNanos = ticker.nanos();
             lease.failure = null;
-            // With tokens only the first id of a group can be used.
+            // With tokens, only the first id of a batch is usable.
             lease.hasTokens = !lease.ids.getFirst().token().isEmpty();
         } catch (IOException failed) {
             lease.failure = failed;
@@ -115,7 +120,7 @@ public final class FileIdLeases implements AutoCloseable {
         }
     }
 
-    /** Gives up the reserved ids of a placement, because their volume refused one. */
+    /** Releases the reserved ids of a placement after their volume rejected one. */
     void release(Placement placement) {
         Lease lease = leases.get(placement);
         if (lease == null) return;
@@ -143,7 +148,7 @@ public final class FileIdLeases implements AutoCloseable {
         Assignment group = client.assign(placement, count);
         List<Assignment> ids = new ArrayList<>();
         ids.add(group);
-        // A token is valid for ids with the cookie of the first, which others could guess then.
+        // A token is valid only for ids that share the first one's cookie, which would make them guessable.
         for (int i = 1; i < group.count() && group.token().isEmpty(); i++) {
             FileId id = new FileId(group.first().volume(), group.first().key().plus(i), new Cookie(random.nextInt()));
             ids.add(new Assignment(id, 0, 1, group.servers(), "", placement));

@@ -20,19 +20,19 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Writes the files of a filer in this process, whoever sends them: over HTTP, gRPC, or to a gateway. The rules of the path decide about
- * everything that the writer leaves open. Safe for all threads.
+ * Writes files for the in-process filer, whether they arrive over HTTP, gRPC or a gateway. Anything the writer leaves
+ * unspecified is determined by the path rules. Thread-safe.
  */
 public final class FileWriter {
-    /** Configuration files are stored in their entries, so that they can be read without volume servers. */
+    /** Configuration files are stored inline in their entries, so that they can be read without volume servers. */
     private static final EntryPath CONFIGURATION = EntryPath.parse("/etc");
 
     /**
-     * What holds for paths without rules.
+     * The defaults for paths without rules.
      *
-     * @param chunkBytes largest chunk
-     * @param inlineBelowBytes smaller files are stored in their entries; 0 for none
-     * @param encryptsData whether chunks are encrypted, with keys that are only in the entries
+     * @param chunkBytes the maximum chunk size
+     * @param inlineBelowBytes files smaller than this are stored inline in their entries; 0 disables inlining
+     * @param encryptsData whether chunks are encrypted, with keys stored only in the entries
      */
     public record Settings(int chunkBytes, int inlineBelowBytes, boolean encryptsData) {}
 
@@ -50,19 +50,19 @@ public final class FileWriter {
         this.clock = clock;
     }
 
-    /** Writes the same files with encrypted data. */
+    /** Returns a writer for the same files that encrypts their data. */
     public FileWriter encrypting() {
         Settings encrypted = new Settings(settings.chunkBytes, settings.inlineBelowBytes, true);
         return new FileWriter(chunks, names, placement, encrypted, clock);
     }
 
     /**
-     * Stores the content of a file, and then writes the entry that refers to it.
+     * Stores a file's content, then writes the entry that references it.
      *
-     * @param path of the file, whose rules decide about its data
-     * @param in read to its end by this thread; closed by the caller
-     * @param step writes the entry. If that is refused, the content is deleted
-     * @throws IOException the exception of the stream, or if the content or the entry could not be stored
+     * @param path the file's path, whose rules apply to the data
+     * @param in read to the end by the calling thread; the caller closes it
+     * @param step writes the entry; if it is rejected, the content is deleted
+     * @throws IOException if reading the stream or storing the content or entry fails
      */
     public <P, T, X extends Exception> T write(
             EntryPath path, InputStream in, WriteTerms terms, ContentCommit.Preparation<P> preparation, ContentCommit.Step<P, T, X> step)
@@ -70,17 +70,23 @@ public final class FileWriter {
         return chunks.write(in, plan(path, terms), preparation, step);
     }
 
-    /** Stores a piece of a file whose entry is written later, with all pieces. The caller has to {@link #discard} it if that fails. */
+    /**
+     * Stores one part of a file whose entry is written later, with all its parts. If that fails, the caller must
+     * {@link #discard} the part.
+     */
     public WrittenContent store(EntryPath path, InputStream in, WriteTerms terms) throws IOException {
         return chunks.write(in, plan(path, terms));
     }
 
-    /** The same for a small piece that is in memory: it becomes one chunk, which this thread stores. */
+    /** Stores a small in-memory part of a file as a single chunk, on the calling thread. */
     public FileChunk store(EntryPath path, ByteString piece, WriteTerms terms) throws IOException {
         return chunks.write(piece.toByteArray(), plan(path, terms));
     }
 
-    /** Stores a small piece of a file as one chunk, and then writes the entry. If that is refused, the chunk is deleted. */
+    /**
+     * Stores a small part of a file as one chunk, then writes the entry. If the entry is rejected, the chunk is
+     * deleted.
+     */
     public <T, X extends Exception> T write(EntryPath path, ByteString piece, WriteTerms terms, ContentCommit.Step<FileChunk, T, X> step)
             throws X, IOException {
         FileChunk stored = store(path, piece, terms);
@@ -88,7 +94,7 @@ public final class FileWriter {
                 unused -> discard(unused.chunks()), written -> stored, step);
     }
 
-    /** Deletes data that no entry refers to. */
+    /** Deletes data that no entry references. */
     public void discard(Collection<FileChunk> unused) {
         chunks.discard(unused);
     }
@@ -105,7 +111,7 @@ public final class FileWriter {
     private int inlineBelowBytes(EntryPath path, WriteTerms terms) {
         if (terms.inlining() == Inlining.NONE) return 0;
         if (terms.inlining() == Inlining.WANTED || path.isBelow(CONFIGURATION)) return WriteTerms.MAX_INLINE_BYTES;
-        // Who names a place wants the data to be there.
+        // An explicit placement means that the writer wants the data stored there, not inline.
         if (!terms.place().equals(WriteTerms.Place.ANY)) return 0;
         return Math.min(WriteTerms.MAX_INLINE_BYTES, settings.inlineBelowBytes);
     }

@@ -23,29 +23,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The other filers that have these names, each with a store of its own, and how far they have applied the changes here. Another filer may
- * rename a file that was deleted here until it has applied the deletion. So the data is deleted only after all filers have applied the
- * deletion, and after their earlier changes have arrived here. Safe for all threads.
+ * Tracks the peer filers that replicate this namespace in separate stores, and how far each has applied the local
+ * changes. Until a peer has applied a local delete, it may still rename the deleted file. Data is therefore deleted
+ * only after all peers have applied the delete and their earlier changes have arrived here. Thread-safe.
  */
 public final class KnownFilers {
     private static final Logger LOG = LoggerFactory.getLogger(KnownFilers.class);
     private static final ByteString KEY = ByteString.copyFromUtf8("kelp.filers");
-    /** For clients that have read an entry and write its data into another one. */
+    /** Grace period for clients that have read an entry and are writing its data into another one. */
     private static final Duration WAIT = Duration.ofSeconds(30);
-    /** How old the saved positions become. */
+    /** Maximum lag of the persisted positions. */
     private static final long SAVE_NANOS = Duration.ofHours(1).toNanos();
-    /** A filer that is there has said by then how far it is. */
+    /** Grace period after startup within which a live filer will have reported its position. */
     private static final Duration RETURNING = Duration.ofHours(1);
 
     private final ChangeLog log;
     private final boolean isInGroup;
-    /** By signature, as it is saved. Guarded by this. */
+    /** The persisted state, by signature. */
     @GuardedBy("this")
     private final Map<Integer, KnownFiler> known = new HashMap<>();
-    /** What has arrived since this process started, by signature. Guarded by this. */
+    /** Positions confirmed since this process started, by signature. */
     @GuardedBy("this")
     private final Map<Integer, Long> confirmed = new HashMap<>();
-    /** Guarded by this. */
     @GuardedBy("this")
     private final LaggedPosition waited;
     private final Ticker ticker;
@@ -61,14 +60,15 @@ public final class KnownFilers {
     }
 
     /**
-     * Reads what is saved.
+     * Loads the persisted state.
      *
-     * @param isInGroup whether this filer follows others. A filer without a group never learns what became of a copy of its names, such as
-     *     one by filer.migrate. So it remembers no new filers, because its deletions would wait for them until they are forgotten
+     * @param isInGroup whether this filer replicates from others. A filer without a group never hears back from a copy
+     *     of its metadata, such as one created by filer.migrate. It therefore registers no new filers, because its
+     *     deletions would wait for them until they are evicted
      */
     public static KnownFilers open(EntryStore store, ChangeLog log, Ticker ticker, boolean isInGroup) throws IOException {
         KnownFilers filers = new KnownFilers(log, ticker, isInGroup);
-        // Others may have the names since before they were remembered.
+        // Other filers may have had this metadata since before peers were tracked.
         if (isInGroup && log.recordsVersions()) log.share();
         Optional<ByteString> saved = store.value(KEY);
         if (saved.isEmpty()) return filers;
@@ -82,11 +82,11 @@ public final class KnownFilers {
     }
 
     /**
-     * Adds a filer before it gets the names here, or this one gets those that it has. Outside a group, this only checks that the filer was
-     * not forgotten.
+     * Registers a filer before metadata is exchanged with it in either direction. Outside a group, this only checks
+     * that the filer has not been evicted.
      *
-     * @param address empty if it is not known
-     * @throws PeerRejectedException if the filer was forgotten; the message says what to do
+     * @param address empty if unknown
+     * @throws PeerRejectedException if the filer was evicted; the message gives the remedy
      */
     public synchronized void add(int signature, String address) throws IOException {
         KnownFiler before = known.get(signature);
@@ -100,7 +100,10 @@ public final class KnownFilers {
         save(KnownFiler.newBuilder().setSignature(signature).setAddress(address).setAppliedNs(position).build());
     }
 
-    /** A filer has applied the changes here up to this position, and everything that it did before is here. */
+    /**
+     * Records that a filer has applied the local changes up to this position, and that all its earlier changes have
+     * arrived here.
+     */
     public synchronized void confirm(int signature, LogPosition applied) throws IOException {
         if (applied.nanos() == 0) return;
         long position = log.validNanos(applied);
@@ -110,19 +113,22 @@ public final class KnownFilers {
         save(saved.toBuilder().setAppliedNs(position).build());
     }
 
-    /** A filer does not come back, so nothing waits for it, and it is not let in again. */
+    /** Evicts a filer that is permanently gone. Deletions no longer wait for it, and it cannot rejoin. */
     public synchronized void forget(int signature) throws IOException {
         KnownFiler gone = known.get(signature);
         if (gone == null) return;
         save(gone.toBuilder().setForgotten(true).build());
     }
 
-    /** The filers that data waits for. */
+    /** Returns the filers that data deletion waits for. */
     public synchronized List<KnownFiler> list() {
         return known.values().stream().filter(each -> !each.getForgotten()).toList();
     }
 
-    /** Held while changes of another filer are applied: in between, a renamed file may be at neither of its paths. */
+    /**
+     * Returns the lock held while applying a peer's changes, during which a renamed file may briefly be at neither
+     * path.
+     */
     public Lock applying() {
         return applying.readLock();
     }
@@ -131,7 +137,7 @@ public final class KnownFilers {
         return applying.writeLock();
     }
 
-    /** Data that became unneeded up to this position can be deleted now, unless another path has it. */
+    /** Returns the position up to which unreferenced data can be deleted now, unless another path references it. */
     synchronized long deletableNanos() throws IOException {
         if (!log.recordsVersions()) return Long.MAX_VALUE;
         long position = waited.nanos();
@@ -149,13 +155,13 @@ public final class KnownFilers {
         return position;
     }
 
-    /** Saves first and remembers then: if the change is refused, the filer must not count as known. */
+    /** Persists first, then updates memory: if the write is rejected, the filer must not count as known. */
     @GuardedBy("this")
     private void save(KnownFiler filer) throws IOException {
         Map<Integer, KnownFiler> all = new HashMap<>(known);
         all.put(filer.getSignature(), filer);
         StoreTransaction change = log.begin();
-        // Or a power loss could let in a forgotten filer, and data would not wait for a new one.
+        // Otherwise a power loss could readmit an evicted filer, or let deletions skip a new one.
         change.syncOnCommit();
         change.putValue(KEY, dev.kelpfs.wire.kelp.KnownFilers.newBuilder().addAllFilers(all.values()).build().toByteString());
         log.commit(change);

@@ -13,21 +13,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The content of a file of which the volume server in this process may have chunks: it sends those itself, without copies.
+ * File content whose chunks may be on the in-process volume server, which sends them directly with zero-copy.
  *
- * @param chunks without manifests
- * @param other sends holes, encrypted chunks, and those of other servers
- * @param reads keeps the chunks from being deleted while they are sent
+ * @param chunks the chunks, without manifests
+ * @param fallback sends holes, encrypted chunks and chunks on other servers
+ * @param reads prevents the chunks from being deleted while they are sent
  */
 public record LocalContent(List<FileChunk> chunks, LocalVolumes local, ContentSource other, ReadsInProgress reads)
         implements ContentSource {
-    /** Files up to here are held in memory while they are sent. */
+    /** Files up to this size are held in memory while they are sent. */
     private static final int SMALL_BYTES = 64 << 10;
 
     /**
-     * The id of the chunk that is the whole content of a small file; empty for other files.
+     * Returns the id of the single chunk that holds a small file's entire content, or empty for any other file.
      *
-     * @param bytes length of the file
+     * @param bytes the file length
      */
     public static Optional<FileId> onlyChunk(List<FileChunk> chunks, long bytes) {
         if (chunks.size() != 1) return Optional.empty();

@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The volume server in the same process. What it does not have or refuses is left to the caller, who asks the cluster. Safe for all
- * threads.
+ * Access to the in-process volume server. Anything it lacks or rejects is left to the caller, which falls back to the
+ * cluster. Thread-safe.
  */
 public final class LocalVolumes {
     private static final Logger LOG = LoggerFactory.getLogger(LocalVolumes.class);
@@ -39,36 +39,43 @@ public final class LocalVolumes {
 
     private final String url;
     private final InProcessFiles files;
-    /** Files that broke off while they were read. They are read from the cluster for a while, which may have another copy. */
+    /**
+     * Files whose local read failed partway. For a while they are read from the cluster, which may have another
+     * replica.
+     */
     private final Cache<FileId, Boolean> damaged =
             Caffeine.newBuilder().maximumSize(MAX_DAMAGED).expireAfterWrite(DAMAGED_FOR).executor(Runnable::run).build();
 
-    /** @param url {@code host:port} under which the masters list the volume server */
+    /**
+     * Creates an accessor.
+     *
+     * @param url the {@code host:port} under which the masters list the volume server
+     */
     private LocalVolumes(String url, InProcessFiles files) {
         this.url = url;
         this.files = files;
     }
 
-    /** The volumes of a server in this process; empty if it is no volume server. */
+    /** Returns the volumes of an in-process server, or empty if it is not a volume server. */
     public static Optional<LocalVolumes> of(Server server) {
         return server.offered(InProcessFiles.class).map(files -> new LocalVolumes(server.address().http(), files));
     }
 
     /**
-     * Reads a small file on the event loop of a request.
+     * Reads a small file on the request's event loop.
      *
-     * @param then makes the reply from the data, which it owns; empty leaves the reply to {@code otherwise}
-     * @param otherwise answers the request if the data is not here
+     * @param responder builds the response and takes ownership of the data; returning empty defers to {@code fallback}
+     * @param fallback handles the request if the data is not available locally
      */
     public void read(Exchange exchange, FileId id, Function<ByteBuf, Optional<Response>> then, BlockingHandler otherwise) {
         files.read(exchange, id, then, otherwise);
     }
 
     /**
-     * Sends a part of a file.
+     * Sends a byte range of a file.
      *
-     * @return the number of bytes sent: {@code length}, or 0 if the file cannot be read here
-     * @throws IOException if the sink failed, or the file in the middle
+     * @return the number of bytes sent: {@code length}, or 0 if the file cannot be read locally
+     * @throws IOException if the sink failed or the read failed partway
      */
     public long send(FileId id, long offset, long length, BodySink sink) throws IOException, InterruptedException {
         if (isDamaged(id)) return 0;
@@ -79,7 +86,7 @@ public final class LocalVolumes {
             content.writeTo(counting, offset, length);
         } catch (IOException failed) {
             if (counting.isUsed() && !counting.hasFailed()) damaged.put(id, true);
-            // Later parts of the file cannot be checked, so nobody else may continue here.
+            // The rest of the file cannot be verified, so no other source may resume from here.
             if (counting.isUsed()) throw failed;
         }
         if (counting.bytes() != 0 && counting.bytes() != length) {
@@ -88,7 +95,7 @@ public final class LocalVolumes {
         return counting.bytes();
     }
 
-    /** Opens a part of a file; empty if it cannot be read here. */
+    /** Opens a byte range of a file, or returns empty if it cannot be read locally. */
     Optional<InputStream> open(FileId id, long offset, long length) throws IOException {
         if (isDamaged(id)) return Optional.empty();
         Optional<UncompressedContent> content;
@@ -101,7 +108,8 @@ public final class LocalVolumes {
         try {
             return content.isPresent() ? Optional.of(new Part(id, content.get(), offset, length)) : Optional.empty();
         } catch (IOException unreadable) {
-            // Compressed data is read up to the offset. Nobody has got any of it yet, so another copy can serve the whole part.
+            // Compressed data is read up to the offset. Nothing has been sent yet, so another replica can serve the
+            // whole range.
             damaged.put(id, true);
             return Optional.empty();
         }
@@ -111,7 +119,7 @@ public final class LocalVolumes {
         return damaged.getIfPresent(id) != null;
     }
 
-    /** A part of an open file. If it breaks off, the file counts as damaged. */
+    /** A byte range of an open file. A read failure marks the file as corrupt. */
     private final class Part extends FilterInputStream {
         private final FileId id;
         private final UncompressedContent content;
@@ -164,7 +172,7 @@ public final class LocalVolumes {
         }
     }
 
-    /** Whether this server is among those that have a volume. */
+    /** Returns whether this server is among the given locations of a volume. */
     boolean isAt(List<Location> servers) {
         for (Location server : servers) {
             if (server.url().equals(url)) return true;
@@ -172,7 +180,11 @@ public final class LocalVolumes {
         return false;
     }
 
-    /** Stores a file here and at the other servers of its volume. @return false if one of them refused it */
+    /**
+     * Stores a file locally and on the other replicas of its volume.
+     *
+     * @return false if any of them rejected it
+     */
     boolean store(Assignment id, ChunkStore.StoredForm chunk) throws InterruptedIOException {
         try {
             files.store(new InProcessFiles.NewFile(id.id(), chunk.bytes(), chunk.gzipped(), chunk.synced(), id.token()));
@@ -186,14 +198,18 @@ public final class LocalVolumes {
         }
     }
 
-    /** Deletes files. @return those that the cluster has to delete */
+    /**
+     * Deletes files locally.
+     *
+     * @return the files that must be deleted through the cluster
+     */
     List<FileId> delete(Collection<FileId> ids) {
         List<FileId> left = new ArrayList<>();
         for (FileId id : ids) {
             try {
                 if (!files.delete(id)) left.add(id);
             } catch (IOException | HttpException failed) {
-                // The client library tries again, and says why if it cannot.
+                // The client library retries, and reports the reason if it fails too.
                 left.add(id);
             }
         }

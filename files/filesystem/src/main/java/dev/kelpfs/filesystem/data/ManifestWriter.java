@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves the chunk lists of entries with very many chunks into manifests. Runs in the background after the entry was
- * written, so that no request waits for volume servers while an entry is locked. Safe for all threads. Source:
+ * Moves the chunk lists of entries with very many chunks into manifests. Runs in the background after the entry is
+ * written, so that no request waits for volume servers while holding an entry lock. Thread-safe. Source:
  * docs/protocol/filer.md, Chunk manifests.
  */
 public final class ManifestWriter {
@@ -33,7 +33,11 @@ public final class ManifestWriter {
     private final PathPlacement placement;
     private final boolean encrypts;
 
-    /** @param encrypts whether manifests are stored encrypted */
+    /**
+     * Creates a writer.
+     *
+     * @param encrypts whether manifests are stored encrypted
+     */
     public ManifestWriter(Namespace names, ChunkWriter writer, PathPlacement placement, boolean encrypts) {
         this.names = names;
         this.writer = writer;
@@ -41,7 +45,7 @@ public final class ManifestWriter {
         this.encrypts = encrypts;
     }
 
-    /** Must be called with every written entry. Returns at once unless it has very many chunks. */
+    /** Must be called for every written entry. Returns immediately unless the entry has very many chunks. */
     public void written(EntryPath path, Entry entry) {
         if (entry.getChunksCount() < ChunkManifests.CHUNKS_IN_ONE) return;
         try {
@@ -63,7 +67,7 @@ public final class ManifestWriter {
         try {
             names.edit(path, current -> smaller, WriteOptions.DEFAULT.withSameContent().onlyIf(isUnchanged));
         } catch (NamespaceException changedMeanwhile) {
-            // The entry was changed meanwhile. Its writer creates the manifests then.
+            // The entry was modified concurrently, so that writer will create the manifests.
             writer.discard(folded.stream().filter(chunk -> chunk.getIsChunkManifest() && !entry.getChunksList().contains(chunk)).toList());
             if (changedMeanwhile.reason() != Reason.PRECONDITION_FAILED) throw changedMeanwhile;
         }

@@ -2,11 +2,18 @@ package dev.kelpfs.filesystem.data;
 
 import java.io.IOException;
 
-/** Another filer of the group no longer takes part with the names that it has: it may have files that were deleted meanwhile. */
+/**
+ * Thrown when a filer in the group can no longer participate because its metadata is stale and may contain deleted
+ * files.
+ */
 public final class PeerRejectedException extends IOException {
     private static final long serialVersionUID = 1;
 
-    /** @param reason such as "it was away for too long"; what to do is added */
+    /**
+     * Creates the exception.
+     *
+     * @param reason for example "it was offline too long"; the remedy is appended
+     */
     public PeerRejectedException(String reason) {
         super(reason + (reason.endsWith(REMEDY) ? "" : REMEDY));
     }

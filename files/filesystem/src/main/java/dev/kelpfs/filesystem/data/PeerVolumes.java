@@ -29,14 +29,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Stores and reads chunks at volume servers of other processes, over the connections of the server's own HTTP client, which costs less than
- * the client library. Each request is sent to one server, once. What fails is left to the caller, who asks the whole cluster. Safe for
- * all threads; every call blocks.
+ * Stores and reads chunks on remote volume servers using the server's own HTTP client, which is cheaper than the client
+ * library. Each request is sent once, to a single server. Failures are left to the caller, which falls back to the
+ * whole cluster. Thread-safe; all calls block.
  */
 public final class PeerVolumes {
-    /** Larger parts are read by the client library, which continues at another server when one breaks off. */
+    /** Larger ranges are read by the client library, which fails over to another server mid-stream. */
     private static final int MAX_READ_BYTES = 256 << 10;
-    /** Short, because the caller tries again with more time. */
+    /** Kept short because the caller retries with a longer timeout. */
     private static final Duration STORE_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
     private static final int OK = 200;
@@ -47,14 +47,24 @@ public final class PeerVolumes {
     private final KelpClient cluster;
     private final PeerClient peers;
     private final AccessControl access;
-    /** Set when a server wanted a token and this filer has no key to sign one. The client library gets them from a master. */
+    /**
+     * Set when a server required a token that this filer has no key to sign. The client library obtains such tokens
+     * from a master.
+     */
     private volatile boolean needsForeignTokens;
-    /** Servers that are left to the client library for a while, so that callers do not wait for them twice. */
+    /** Servers whose reads are left to the client library for a while, so that callers do not wait for them twice. */
     private final SilentServers silentReaders;
-    /** The same for changes: a read can be slow for reasons that do not concern a write, such as a cold disk. */
+    /**
+     * Like {@link #silentReaders}, but for writes. Reads can be slow for reasons that do not affect writes, such as a
+     * cold disk.
+     */
     private final SilentServers silentWriters;
 
-    /** @param access has the key for tokens to read */
+    /**
+     * Creates a client.
+     *
+     * @param access holds the signing key for read tokens
+     */
     public PeerVolumes(KelpClient cluster, PeerClient peers, AccessControl access, Ticker ticker) {
         this.cluster = cluster;
         this.peers = peers;
@@ -64,9 +74,9 @@ public final class PeerVolumes {
     }
 
     /**
-     * Stores a chunk at the first server of an assignment, which sends it to the others.
+     * Stores a chunk on the first server of an assignment, which replicates it to the others.
      *
-     * @return false if it is not known to be stored; the same chunk may be sent again under the same id
+     * @return false if the write is not confirmed; the same chunk may be resent under the same id
      */
     boolean store(Assignment id, ChunkStore.StoredForm chunk) throws InterruptedIOException {
         List<String> headers = new ArrayList<>(List.of("Content-Type", "application/octet-stream"));
@@ -94,12 +104,12 @@ public final class PeerVolumes {
         }
     }
 
-    /** Whether a server did not answer an upload lately. */
+    /** Returns whether an upload to the server recently timed out. */
     boolean isSilent(Location server) {
         return silentWriters.contains(server.url());
     }
 
-    /** Reads a short part of a chunk completely; empty if it is long, or if the server did not send it. */
+    /** Reads a short range of a chunk in full. Returns empty if the range is too long or the server did not send it. */
     Optional<InputStream> open(FileId id, long offset, long length) throws IOException {
         if (length > MAX_READ_BYTES || needsForeignTokens) return Optional.empty();
         List<Location> servers = cluster.locate(id.volume());
@@ -124,7 +134,12 @@ public final class PeerVolumes {
         }
     }
 
-    /** @return empty if there is more than was asked for @throws PeerException if the body breaks off */
+    /**
+     * Reads the response body.
+     *
+     * @return empty if it is longer than requested
+     * @throws PeerException if the body is cut off
+     */
     private static Optional<InputStream> read(PeerResponse answer, int bytes) throws IOException {
         ByteBuffer content = ByteBuffer.allocate(bytes + 1);
         while (content.hasRemaining()) {

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the chunks of a filer. Each id is recorded in the filer's store before data is stored under it, so that data without an entry is
- * deleted also after a crash. A volume server in the same process is used without a connection, for the volumes that it has; else the first
- * server of the volume is asked, and only if that fails all others.
+ * Stores a filer's chunks. Each id is recorded in the filer's store before data is written under it, so orphaned data
+ * is deleted even after a crash. An in-process volume server is called directly for the volumes it hosts. Otherwise the
+ * volume's first server is tried, and the others only if that fails.
  */
 public final class RecordedChunkStore implements ChunkStore {
     private static final Logger LOG = LoggerFactory.getLogger(RecordedChunkStore.class);
@@ -44,7 +44,7 @@ public final class RecordedChunkStore implements ChunkStore {
 
     @Override
     public FileId put(StoredForm chunk, Placement placement) throws IOException {
-        // Until then the master may still choose volumes that are being deleted.
+        // Until the deletion finishes, the master may still assign volumes that are being deleted.
         String collection = placement.collection().text();
         if (!log.droppedCollections().awaitDeleted(collection)) {
             throw KelpException.unavailable(
@@ -64,14 +64,17 @@ public final class RecordedChunkStore implements ChunkStore {
             return stored;
         } finally {
             if (!unused.isEmpty()) {
-                // Their servers failed; some may have the data nevertheless.
+                // The writes failed, but some servers may have stored the data anyway.
                 leases.release(placement);
                 discard(unused);
             }
         }
     }
 
-    /** Tries the reserved id once more, unless its server is silent: then others may be well. */
+    /**
+     * Retries the reserved id once, unless its server is unresponsive, in which case other servers may still be
+     * healthy.
+     */
     private FileId putElsewhere(StoredForm chunk, Placement placement, Assignment reserved, AssignedIds ids) throws IOException {
         return peers.isSilent(reserved.servers().getFirst()) ? cluster.put(chunk, placement, ids) : cluster.put(chunk, reserved, ids);
     }
@@ -92,7 +95,7 @@ public final class RecordedChunkStore implements ChunkStore {
         return near.isPresent() ? near.get() : cluster.open(id, offset, length);
     }
 
-    /** Notes the chunks for deletion, which is tried until it succeeds. */
+    /** Queues the chunks for deletion, which is retried until it succeeds. */
     @Override
     public void discard(Collection<FileId> ids) {
         if (ids.isEmpty()) return;

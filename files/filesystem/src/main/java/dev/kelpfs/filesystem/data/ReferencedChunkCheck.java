@@ -20,28 +20,32 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides what can be deleted of the data that was noted for deletion. While other filers have these names, too, it may be needed again:
- * by a newer state of its path, or because another filer has renamed the file. Used by one thread.
+ * Decides which of the data queued for deletion can actually be deleted. While other filers replicate this namespace,
+ * the data may be referenced again, either by a newer state of its path or because another filer renamed the file. Not
+ * thread-safe.
  */
 final class ReferencedChunkCheck {
     private static final int TRIES = 3;
-    /** After a filer was away for long there can be any number. With more, deletions wait until it has heard of the first ones. */
+    /**
+     * Limit on tracked chunks, which would be unbounded after a long peer outage. Beyond it, deletions wait until the
+     * peer has applied the earliest ones.
+     */
     private static final int MAX_LOST = 250_000;
-    /** Nothing of other filers is applied while these are read. */
+    /** Bounded because no peer changes are applied while these events are read. */
     private static final int EVENTS_AT_ONCE = 100_000;
 
     private final Namespace names;
     private final ChangeLog log;
     private final KnownFilers others;
     /**
-     * Chunks that entries no longer refer to, with the time of the change. They are kept here until all other filers have applied the
-     * change, because these may still need them.
+     * Chunks that entries no longer reference, with the time of the change. They are tracked until all peers have
+     * applied the change, because the peers may still need them.
      */
     private final Map<FileId, Long> lost = new HashMap<>();
     private long readNanos;
-    /** Whether other filers had the names when the last look began. */
+    /** Whether other filers were replicating this namespace when the last check began. */
     private boolean isChecking;
-    /** Whether there is more than {@link #lost} has room for, or than could be read at once. */
+    /** Whether there were more changes than fit in {@link #lost} or could be read in one batch. */
     private boolean isBehind;
 
     ReferencedChunkCheck(Namespace names, ChangeLog log, KnownFilers others) {
@@ -51,9 +55,9 @@ final class ReferencedChunkCheck {
     }
 
     /**
-     * Begins to check the deletions up to this position, which all other filers have applied.
+     * Starts checking deletions up to the given position, which all peers have applied.
      *
-     * @return false if the first other filer has appeared after the position was read; the position does not count then
+     * @return false if the first peer appeared after the position was read, which invalidates the position
      */
     boolean begin(long heardNanos) {
         isChecking = log.recordsVersions();
@@ -64,7 +68,11 @@ final class ReferencedChunkCheck {
         return true;
     }
 
-    /** @return the deletion with everything that entries have among what it keeps; empty if that cannot be said now */
+    /**
+     * Checks one deletion.
+     *
+     * @return the deletion with all still-referenced chunks marked as kept, or empty if that cannot be determined yet
+     */
     Optional<DataDeletion> check(DataDeletion deletion) throws IOException {
         if (!isChecking || deletion.getChunksCount() == 0) return Optional.of(deletion);
         others.nothingApplied().lock();
@@ -73,7 +81,7 @@ final class ReferencedChunkCheck {
                 Set<String> paths = log.renamedData().pathsOf(deletion.getChunksList());
                 if (paths.contains(RenamedData.MORE)) return Optional.of(deletion.toBuilder().clearChunks().build());
                 DataDeletion checked = deletion.toBuilder().addAllKept(needed(deletion, paths)).build();
-                // The files in a directory that was renamed just now are not recorded under their new paths yet.
+                // Files in a just-renamed directory are not yet recorded under their new paths.
                 if (isBehind || log.moves().isAny()) return Optional.empty();
                 if (paths.equals(log.renamedData().pathsOf(deletion.getChunksList()))) return Optional.of(checked);
             }
@@ -91,18 +99,19 @@ final class ReferencedChunkCheck {
         Set<FileChunk> needed = new LinkedHashSet<>();
         for (String path : paths) {
             for (FileChunk chunk : names.find(EntryPath.parse(path)).map(Entry::getChunksList).orElse(List.of())) {
-                // A manifest may list some of the data.
+                // A manifest may reference some of the data.
                 if (chunk.getIsChunkManifest() || ChunkIds.of(chunk).filter(unneeded::contains).isPresent()) needed.add(chunk);
             }
         }
-        // Read last, so that nothing is missed that an entry loses meanwhile. Who took it away has noted it again.
+        // Read this last, so as not to miss chunks that an entry drops in the meantime. The change that dropped them
+        // has queued them again.
         readLosses();
         for (FileChunk chunk : deletion.getChunksList()) if (ChunkIds.of(chunk).filter(lost::containsKey).isPresent()) needed.add(chunk);
         return needed;
     }
 
     private void readLosses() throws IOException {
-        // Waits for changes that are being written.
+        // Wait for in-flight writes.
         log.settledNanos();
         isBehind = false;
         if (!log.isAnyAfter(readNanos)) return;
@@ -118,7 +127,7 @@ final class ReferencedChunkCheck {
         });
     }
 
-    /** Forgets the paths of data that was deleted. */
+    /** Drops the recorded paths of deleted data. */
     void deleted(DataDeletion deletion, StoreTransaction transaction) throws IOException {
         if (log.recordsVersions() && deletion.getKeptCount() == 0) log.renamedData().forget(deletion.getChunksList(), transaction);
     }

@@ -1,6 +1,6 @@
 /**
- * Manages the data of files, which volume servers store: {@link dev.kelpfs.filesystem.data.DataDeletions} deletes unused
- * data, and {@link dev.kelpfs.filesystem.data.ManifestWriter} keeps the lists of chunks short.
+ * Manages file data stored on volume servers: {@link dev.kelpfs.filesystem.data.DataDeletions} deletes unreferenced
+ * data, and {@link dev.kelpfs.filesystem.data.ManifestWriter} keeps chunk lists short.
  */
 @NullMarked
 package dev.kelpfs.filesystem.data;

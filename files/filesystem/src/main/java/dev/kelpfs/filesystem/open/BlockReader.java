@@ -13,8 +13,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * Reads a file in blocks, and the next one ahead if the reader goes forward. Keeps the last few, because clients send several requests at
- * once, not always in order. For one thread at a time.
+ * Reads a file in blocks, with one block of read-ahead for sequential reads. Caches the last few blocks, because
+ * clients issue concurrent requests that may arrive out of order. Not thread-safe.
  */
 final class BlockReader {
     private static final int BLOCK_BYTES = 1 << 20;
@@ -32,7 +32,11 @@ final class BlockReader {
         this.size = size;
     }
 
-    /** @return bytes read; -1 at the end of the file */
+    /**
+     * Reads from the given offset.
+     *
+     * @return the number of bytes read, or -1 at end of file
+     */
     int read(byte[] to, int from, int count, long offset) throws IOException {
         if (offset >= size) return -1;
         long index = offset / BLOCK_BYTES;

@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts the end off a list of chunks. Pure. */
+/** Truncates a list of chunks. Stateless. */
 final class ChunkCut {
     private ChunkCut() {}
 
     /**
-     * The chunks of the first bytes of a file. The last one says that it is shorter than it is, and has no digest any more.
+     * Returns the chunks covering the file up to the given end. The last one gets a reduced size and loses its digest.
      *
-     * @throws IOException if a chunk manifest would have to be cut
+     * @throws IOException if a chunk manifest would have to be split
      */
     static List<FileChunk> at(List<FileChunk> chunks, long end) throws IOException {
         List<FileChunk> kept = new ArrayList<>(chunks.size());

@@ -26,30 +26,30 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that is read and written at any offset. What is written is stored beside the file, and becomes its content in one step by
- * {@link #commit}; until then others see the old content. Safe for all threads.
+ * A file opened for random-access reads and writes. Writes are staged separately and become the file's content
+ * atomically on {@link #commit}; until then, other clients see the old content. Thread-safe.
  *
- * <p>If others changed the file meanwhile, {@code commit} puts the written parts over their content.
+ * <p>If another client modified the file in the meantime, {@code commit} overlays the written ranges on its content.
  */
 public final class OpenFile {
     private final FileTree files;
     private final InstantSource clock;
     private final PieceStore pieces;
     private EntryPath path;
-    /** The file as it was found or committed; a new one has no chunks. */
+    /** The entry as of open or the last commit. A new file has no chunks. */
     private Entry base;
-    /** Where the old content ends that is still visible; larger than every file if nothing was cut off. */
+    /** End of the old content that is still visible; larger than any file size if the file was not truncated. */
     private long cut;
-    /** Chunks that no entry has yet. */
+    /** Chunks that no entry references yet. */
     private List<FileChunk> written = List.of();
     private long size;
     private long newest;
     private boolean isChanged;
-    /** The attributes as they were found or committed: what equals them belongs to others. */
+    /** The attributes as of open or the last commit. Fields that still have these values are left to other writers. */
     private FuseAttributes found;
-    /** Where the file ends at least, as it was made longer without data; 0 if it was not. */
+    /** Minimum file size after the file was extended without data, or 0 if it was not. */
     private long leastSize;
-    /** Whether the filer may have the written chunks, though no answer came. */
+    /** Whether the filer may have committed the written chunks although no response arrived. */
     private boolean isOutcomeUnknown;
     private @Nullable BlockReader reader;
 
@@ -65,12 +65,16 @@ public final class OpenFile {
         this.size = EntryContent.size(base);
     }
 
-    /** Opens a file that exists. Content at a remote storage is fetched first. */
+    /** Opens an existing file, first fetching its content if it is in remote storage. */
     public static OpenFile existing(FileTree files, InstantSource clock, EntryPath path, Entry entry) throws IOException {
         return new OpenFile(files, clock, path, files.fetch(path, entry), false);
     }
 
-    /** Begins a file that does not exist until it is committed. @param attributes its mode and owner */
+    /**
+     * Opens a new file, which does not exist until it is committed.
+     *
+     * @param attributes its mode and owner
+     */
     public static OpenFile create(FileTree files, InstantSource clock, EntryPath path, FuseAttributes attributes) {
         return new OpenFile(files, clock, path, Entry.newBuilder().setName(path.name()).setAttributes(attributes).build(), true);
     }
@@ -79,7 +83,7 @@ public final class OpenFile {
         return path;
     }
 
-    /** Follows a rename of the file, or of a directory above it. */
+    /** Updates the path after the file or an ancestor directory was renamed. */
     public synchronized void moved(EntryPath to) {
         path = to;
     }
@@ -88,46 +92,53 @@ public final class OpenFile {
         return size;
     }
 
-    /** Whether nothing was changed here, and an entry is the one that is open. */
+    /** Returns whether there are no local changes and the given entry matches the open one. */
     public synchronized boolean isAt(Entry now) {
         return !isChanged && now.equals(base);
     }
 
-    /** Takes the state at the filer, unless something was changed here. */
+    /** Adopts the filer's current state, unless there are local changes. */
     public synchronized void refresh(Entry now) throws IOException {
         if (isChanged || now.equals(base)) return;
         committed(files.fetch(path, now));
     }
 
-    /** Whether the filer may have what was written, because its answer was lost. */
+    /** Returns whether the filer may have committed the writes although its response was lost. */
     public synchronized boolean isOutcomeUnknown() {
         return isOutcomeUnknown;
     }
 
-    /** Whether something was written or changed that others do not see yet. */
+    /** Returns whether there are uncommitted changes. */
     public synchronized boolean isChanged() {
         return isChanged;
     }
 
-    /** Whether the file has no old content any more. Then an interrupted upload leaves only a part of the new content. */
+    /**
+     * Returns whether none of the old content remains. If so, an interrupted upload leaves only part of the new
+     * content.
+     */
     public synchronized boolean isWhollyNew() {
         return cut == 0;
     }
 
-    /** The entry as it would be after a commit, without its data. */
+    /** Returns the entry as it would be after a commit, without its data. */
     public synchronized Entry entry() {
         Entry.Builder entry = base.toBuilder().clearChunks().clearContent();
         entry.getAttributesBuilder().setFileSize(size);
         return entry.build();
     }
 
-    /** Changes attributes such as mode and times; a later write changes the time again. */
+    /** Changes attributes such as the mode and timestamps. A later write updates the timestamps again. */
     public synchronized void change(UnaryOperator<FuseAttributes.Builder> change) {
         base = base.toBuilder().setAttributes(change.apply(base.getAttributes().toBuilder())).build();
         isChanged = true;
     }
 
-    /** @return bytes read; -1 at the end of the file */
+    /**
+     * Reads from the given offset.
+     *
+     * @return the number of bytes read, or -1 at end of file
+     */
     public synchronized int read(byte[] to, int from, int count, long offset) throws IOException {
         if (offset >= size) return -1;
         collect();
@@ -154,12 +165,12 @@ public final class OpenFile {
         touch();
     }
 
-    /** Shortens the file, or makes it longer by zeros. */
+    /** Truncates the file or extends it with zeros. */
     public synchronized void truncate(long bytes) throws IOException {
-        // An empty file that is emptied counts as new, as does every other one.
+        // Truncating to zero marks the file as new, even if it is already empty.
         if (bytes == size && bytes > 0) return;
         if (bytes > 0) keepInline();
-        // What is cut off need not be stored.
+        // Truncated data does not need to be stored.
         if (bytes == 0) pieces.discard();
         else collect();
         if (bytes <= size) {
@@ -173,7 +184,7 @@ public final class OpenFile {
         touch();
     }
 
-    /** Content that is in the entry itself becomes a chunk, so that there is one kind to write over. */
+    /** Converts inline content into a chunk, so that writes only ever overlay chunks. */
     private void keepInline() throws IOException {
         if (base.getContent().isEmpty() || cut == 0) return;
         byte[] content = base.getContent().toByteArray();
@@ -196,7 +207,7 @@ public final class OpenFile {
         return newest;
     }
 
-    /** Waits until everything that was written is stored. */
+    /** Waits until all written data is stored. */
     private void collect() throws IOException {
         if (pieces.isEmpty()) return;
         List<FileChunk> all = new ArrayList<>(written);
@@ -208,7 +219,7 @@ public final class OpenFile {
         reader = null;
     }
 
-    /** The remaining old chunks with the written ones over them. */
+    /** Returns the remaining old chunks overlaid with the written ones. */
     private List<FileChunk> content(Entry old) throws IOException {
         List<FileChunk> all = new ArrayList<>(ChunkCut.at(old.getChunksList(), cut));
         all.addAll(written);
@@ -222,9 +233,10 @@ public final class OpenFile {
     }
 
     /**
-     * Makes what was written the content of the file.
+     * Commits the written data as the file's content.
      *
-     * @throws FilerException NOT_FOUND if the file was deleted meanwhile, and parts of its old content are needed; nothing is changed then
+     * @throws FilerException NOT_FOUND if the file was deleted in the meantime and some of its old content is needed,
+     *     in which case nothing is changed
      */
     public synchronized void commit() throws IOException {
         if (!isChanged) return;
@@ -249,7 +261,10 @@ public final class OpenFile {
         return !written.isEmpty() || cut != Long.MAX_VALUE || leastSize > EntryContent.size(below);
     }
 
-    /** The attributes of now with what was changed here: others may have changed the rest since the file was opened. */
+    /**
+     * Merges the local changes into the current attributes, since other clients may have changed the rest after the
+     * file was opened.
+     */
     private FuseAttributes attributes(FuseAttributes now) {
         FuseAttributes.Builder merged = now.toBuilder();
         for (FieldDescriptor field : FuseAttributes.getDescriptor().getFields()) {
@@ -292,14 +307,14 @@ public final class OpenFile {
     }
 
     /**
-     * Keeps an interrupted upload as another file, and forgets it here.
+     * Saves an interrupted upload as a different file and clears it here.
      *
      * @throws IllegalStateException if the file has old content, which belongs to its own entry
      */
     public synchronized void commitAs(EntryPath other) throws IOException {
         if (!isWhollyNew()) throw new IllegalStateException("part of the content belongs to " + path);
         collect();
-        // The other file must not become a further name of this one.
+        // The other file must not become a hard link to this one.
         Entry.Builder another = base.toBuilder().clearHardLinkId().clearHardLinkCounter();
         another.getAttributesBuilder().clearInode();
         base = another.build();
@@ -308,7 +323,7 @@ public final class OpenFile {
         isChanged = false;
     }
 
-    /** Forgets what was not committed. Its data is deleted, unless a file may have it. */
+    /** Discards uncommitted changes. Their data is deleted unless a file may reference it. */
     public synchronized void discard() throws IOException {
         pieces.discard();
         if (!written.isEmpty() && !isOutcomeUnknown) files.discard(written);

@@ -18,13 +18,16 @@ import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects writes that follow each other into pieces, and stores these as chunks while the next ones are collected. For one thread at a
- * time.
+ * Coalesces consecutive writes into pieces and stores them as chunks in the background while the next piece fills. Not
+ * thread-safe.
  */
 final class PieceStore {
     private static final int MOST_BYTES = 4 << 20;
     private static final int FIRST_BYTES = 64 << 10;
-    /** Pieces that are on their way to volume servers. With the one that is collected they take at most 12 MiB. */
+    /**
+     * Maximum number of pieces in flight to volume servers. Together with the piece being filled, they use at most 12
+     * MiB.
+     */
     private static final int MOST_STORING = 2;
 
     private final FileTree files;
@@ -33,19 +36,23 @@ final class PieceStore {
     private byte[] piece = new byte[0];
     private int length;
     private long start;
-    /** Why a piece is missing. Nothing that was written since {@link #take} can become a file then. */
+    /** The reason a piece was lost. Once set, nothing written since {@link #take} can be committed. */
     private @Nullable IOException failure;
 
     PieceStore(FileTree files) {
         this.files = files;
     }
 
-    /** Whether nothing was written since {@link #take}. */
+    /** Returns whether nothing has been written since {@link #take}. */
     boolean isEmpty() {
         return length == 0 && storing.isEmpty() && stored.isEmpty() && failure == null;
     }
 
-    /** @param newest time of the newest chunk; later ones hide it */
+    /**
+     * Buffers a write.
+     *
+     * @param newest supplies chunk timestamps; later chunks shadow earlier ones
+     */
     void write(EntryPath path, byte[] data, int from, int count, long offset, Clock newest) throws IOException {
         int done = 0;
         while (done < count) {
@@ -63,7 +70,7 @@ final class PieceStore {
         }
     }
 
-    /** Gives each chunk a later time than all before it, in nanoseconds since 1970. */
+    /** Supplies strictly increasing chunk timestamps, in nanoseconds since the epoch. */
     @FunctionalInterface
     interface Clock {
         long next();
@@ -95,13 +102,16 @@ final class PieceStore {
             failure = new IOException("failed to store part of the file: " + cause.getMessage(), cause);
             throw failure;
         } catch (InterruptedException interrupted) {
-            // The piece is still on its way. Whoever closes the file waits for it.
+            // The piece is still in flight. The thread that closes the file waits for it.
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while storing part of the file");
         }
     }
 
-    /** Stores what is left and returns all chunks since the last call. The caller must put them into an entry or discard them. */
+    /**
+     * Flushes the remaining data and returns all chunks stored since the last call. The caller must add them to an
+     * entry or discard them.
+     */
     List<FileChunk> take(EntryPath path, Clock newest) throws IOException {
         flush(path, newest);
         while (!storing.isEmpty()) collect();
@@ -110,7 +120,7 @@ final class PieceStore {
         return taken;
     }
 
-    /** Forgets everything, and deletes what was stored. */
+    /** Drops all buffered data and deletes the stored chunks. */
     void discard() throws IOException {
         length = 0;
         while (!storing.isEmpty()) {
@@ -119,7 +129,7 @@ final class PieceStore {
             } catch (InterruptedIOException stopping) {
                 break;
             } catch (IOException _) {
-                // A piece that failed has left nothing behind.
+                // A failed piece leaves nothing behind.
             }
         }
         storing.clear();

@@ -1,4 +1,4 @@
-/** Files that are read and written at any offset. Start at {@link dev.kelpfs.filesystem.open.OpenFile}. */
+/** Random-access reads and writes of files. Start at {@link dev.kelpfs.filesystem.open.OpenFile}. */
 @NullMarked
 package dev.kelpfs.filesystem.open;
 

@@ -19,7 +19,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The remote storages and mounts that are configured in files below {@code /etc/remote}. Safe for all threads. */
+/** The remote storage backends and mounts configured by the files under {@code /etc/remote}. Thread-safe. */
 final class MountedStorages implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MountedStorages.class);
 
@@ -34,7 +34,7 @@ final class MountedStorages implements AutoCloseable {
         this.endpoints = endpoints;
     }
 
-    /** Reads the configuration now and after each change. */
+    /** Loads the configuration now and after every change. */
     void follow(ChangeLog log) {
         EntryPath directory = EntryPath.parse(RemoteMounts.DIRECTORY);
         log.watch(directory, () -> load(directory));
@@ -76,7 +76,11 @@ final class MountedStorages implements AutoCloseable {
         return mounts;
     }
 
-    /** @throws IOException if there is no such storage, or it must not be reached */
+    /**
+     * Returns the named remote storage.
+     *
+     * @throws IOException if it does not exist or its endpoint is not allowed
+     */
     synchronized RemoteStorage storage(String name) throws IOException {
         RemoteConf definition = definitions.get(name);
         if (definition == null) {
@@ -90,7 +94,7 @@ final class MountedStorages implements AutoCloseable {
             return storage;
         } catch (IOException refused) {
             LOG.warn("cannot read files from remote storage {}: {}", name, refused.getMessage());
-            // Readers may be strangers, who learn no addresses.
+            // Readers may be untrusted, so do not reveal addresses.
             throw new ConflictingStateException(
                     "the configuration of remote storage " + name + " is unusable; see the filer log for details");
         }

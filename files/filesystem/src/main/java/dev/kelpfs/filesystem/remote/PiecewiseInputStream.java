@@ -4,9 +4,9 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Concatenates pieces of a file, each opened when the previous one has ended. Not thread-safe. */
+/** Concatenates the pieces of a file, opening each one when the previous one ends. Not thread-safe. */
 final class PiecewiseInputStream extends InputStream {
-    /** Opens the next piece at an offset; it has at least one and at most this many bytes. */
+    /** Opens the piece at an offset. The piece has between 1 and {@code length} bytes. */
     @FunctionalInterface
     interface Pieces {
         InputStream open(long offset, long length) throws IOException;

@@ -42,9 +42,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches one file from a remote storage in pieces, several in parallel, and stores each as a chunk; as more of them while the memory
- * for chunks is full. Readers get a piece as soon as it is stored. At the end the chunks are added to the entry, unless it was changed
- * in the meantime. A storage that sends almost nothing is given up, because others wait for the whole file.
+ * Fetches one file from remote storage in parallel pieces and stores each as a chunk, or as several chunks while chunk
+ * memory is exhausted. Readers can read a piece as soon as it is stored. Finally the chunks are added to the entry,
+ * unless it was modified in the meantime. A stalled fetch is aborted, because other requests are waiting for the whole
+ * file.
  */
 final class RemoteFetch {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteFetch.class);
@@ -53,7 +54,7 @@ final class RemoteFetch {
     private static final int MAX_PIECES = 1000;
     private static final Pattern MD5 = Pattern.compile("[0-9a-fA-F]{32}");
     private static final int PIECE_SECONDS = 20;
-    /** A fetch ends if it does not get so much within its patience. */
+    /** A fetch is aborted if it receives fewer bytes than this within its stall timeout. */
     private static final long LEAST_BYTES = 1 << 20;
 
     private final Namespace names;
@@ -69,7 +70,11 @@ final class RemoteFetch {
     private final List<CompletableFuture<List<FileChunk>>> pieces = new ArrayList<>();
     private final CompletableFuture<Entry> result = new CompletableFuture<>();
 
-    /** @param patience for {@value #LEAST_BYTES} bytes */
+    /**
+     * Creates a fetch.
+     *
+     * @param stallTimeout the time allowed to receive {@value #MIN_PROGRESS_BYTES} bytes
+     */
     RemoteFetch(
             Namespace names, Storing storing, RemoteStorage storage, Location location, EntryPath path, Entry file, Duration patience) {
         this.patience = patience;
@@ -86,7 +91,7 @@ final class RemoteFetch {
         for (long offset = 0; offset < bytes; offset += pieceBytes) pieces.add(new CompletableFuture<>());
     }
 
-    /** Fetches the whole file. Waiting readers get a failure. */
+    /** Fetches the whole file. Failures are propagated to waiting readers. */
     void run() {
         Semaphore slots = new Semaphore(PARALLEL);
         try {
@@ -129,7 +134,7 @@ final class RemoteFetch {
 
     private void fail(Exception reason) {
         result.completeExceptionally(reason);
-        // Readers of pieces that were not fetched read from the remote storage directly.
+        // Readers of unfetched pieces fall back to reading from remote storage directly.
         pieces.forEach(piece -> piece.completeExceptionally(reason));
         storing.writer().discard(chunks(pieces.stream().filter(piece -> !piece.isCompletedExceptionally())));
         LOG.warn("failed to fetch {} from {}: {}", path, location.storage(), reason.getMessage());
@@ -155,7 +160,7 @@ final class RemoteFetch {
         }
     }
 
-    /** Notes what has come, and ends when the fetch was given up. */
+    /** Wraps a stream to count the bytes received and to fail once the fetch is aborted. */
     private InputStream counted(InputStream in) {
         return new FilterInputStream(in) {
             @Override
@@ -186,7 +191,9 @@ final class RemoteFetch {
         }
     }
 
-    /** Says if another program has replaced or deleted the object, so that nobody can read the file any more. */
+    /**
+     * Returns a clearer error if another application has replaced or deleted the object, leaving the file unreadable.
+     */
     private IOException explained(IOException failed) {
         try {
             Optional<RemoteObject> now = storage.find(location.bucket(), location.key());
@@ -211,7 +218,7 @@ final class RemoteFetch {
                 return with(current.get(), chunks);
             }, WriteOptions.DEFAULT).entry());
         } catch (IOException unknown) {
-            // The entry may have the chunks now, so they are not deleted.
+            // The entry may now reference the chunks, so do not delete them.
             result.completeExceptionally(unknown);
             LOG.warn("outcome of fetching {} from {} is unknown: {}", path, location.storage(), unknown.getMessage());
         }
@@ -221,7 +228,7 @@ final class RemoteFetch {
         Entry.Builder entry = current.toBuilder().addAllChunks(chunks)
                 .setRemoteEntry(RemoteEntry.newBuilder(current.getRemoteEntry()).setLastLocalSyncTsNs(nowNanos()));
         String etag = current.getRemoteEntry().getRemoteETag();
-        // Keeps the ETag of the file.
+        // Preserve the file's ETag.
         if (MD5.matcher(etag).matches()) entry.getAttributesBuilder().setMd5(ByteString.copyFrom(HexFormat.of().parseHex(etag)));
         return entry.build();
     }
@@ -247,8 +254,8 @@ final class RemoteFetch {
     }
 
     /**
-     * Opens a part of the file. If its first piece is not stored yet, it is read from the remote storage directly,
-     * without waiting.
+     * Opens a byte range of the file. If its first piece is not stored yet, the range is read directly from remote
+     * storage instead of waiting.
      */
     InputStream open(long offset, long length) throws IOException {
         boolean isBehind = offset > 0 && !isStored((int) (offset / pieceBytes));
@@ -259,7 +266,7 @@ final class RemoteFetch {
         return pieces.get(piece).isDone() && !pieces.get(piece).isCompletedExceptionally();
     }
 
-    /** The next piece; if it is not stored in time, the rest of the file from the remote storage. */
+    /** Opens the next piece or, if it is not stored in time, the rest of the file from remote storage. */
     private InputStream openNext(long offset, long length) throws IOException {
         int piece = (int) (offset / pieceBytes);
         long end = Math.min(bytes, (piece + 1L) * pieceBytes);

@@ -20,21 +20,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
- * Reads files whose content is at a remote storage. The first read starts to fetch the file into the cluster and is
- * served in parallel; later reads use the fetched chunks. Safe for all threads.
+ * Reads files whose content is in remote storage. The first read starts fetching the file into the cluster and is
+ * served concurrently; later reads use the fetched chunks. Thread-safe.
  */
 public final class RemoteFiles implements AutoCloseable {
-    /** How fetched files are stored. @param chunkBytes usual size of chunks */
+    /**
+     * The components used to store fetched files.
+     *
+     * @param chunkBytes the default chunk size
+     */
     public record Storing(FileWriter writer, ChunkReader reader, int chunkBytes, InstantSource clock, Executor threads) {}
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    /** More than any provider stores in one object: 64 TiB. */
+    /** 64 TiB, which exceeds every provider's maximum object size. */
     private static final long MOST_BYTES = 1L << 46;
 
     private final Namespace names;
     private final Storing storing;
     private final MountedStorages storages;
-    /** Running fetches, by the path of the file and the ETag of its object. */
+    /** In-progress fetches, keyed by file path and object ETag. */
     private final Map<String, RemoteFetch> fetches = new ConcurrentHashMap<>();
 
     private RemoteFiles(Namespace names, Storing storing, EndpointPolicy endpoints) {
@@ -43,32 +47,36 @@ public final class RemoteFiles implements AutoCloseable {
         this.storages = new MountedStorages(names, endpoints);
     }
 
-    /** @param endpoints says which addresses may be reached */
+    /**
+     * Creates an instance that tracks the remote storage configuration.
+     *
+     * @param endpoints determines which addresses may be accessed
+     */
     public static RemoteFiles follow(Namespace names, ChangeLog log, Storing storing, EndpointPolicy endpoints) {
         RemoteFiles files = new RemoteFiles(names, storing, endpoints);
         files.storages.follow(log);
         return files;
     }
 
-    /** Whether the content of a file is only at the remote storage. */
+    /** Returns whether a file's content exists only in remote storage. */
     public static boolean isElsewhere(Entry file) {
         return EntryContent.isRemoteOnly(file);
     }
 
     /**
-     * Opens a part of a file whose content is at the remote storage.
+     * Opens a byte range of a file whose content is in remote storage.
      *
-     * @return for one thread; has exactly this many bytes, or fails
+     * @return a stream that is not thread-safe, and yields exactly {@code length} bytes or fails
      */
     public InputStream open(EntryPath path, Entry file, long offset, long length) throws IOException {
         return fetch(path, file).open(offset, length);
     }
 
     /**
-     * Fetches the content of a file into the cluster, and waits until it is complete.
+     * Fetches a file's content into the cluster and waits for completion.
      *
-     * @return the entry with its chunks; the same entry if it had them already
-     * @throws IOException if it could not be fetched
+     * @return the entry with its chunks, or the same entry if it already had them
+     * @throws IOException if the fetch fails
      */
     public Entry keep(EntryPath path, Entry file) throws IOException {
         return isElsewhere(file) ? fetch(path, file).await() : file;
@@ -95,7 +103,7 @@ public final class RemoteFiles implements AutoCloseable {
         return fetch;
     }
 
-    /** The current entry, if its content was fetched in the meantime. */
+    /** Returns the current entry if its content has been fetched in the meantime. */
     static Optional<Entry> arrived(Namespace names, EntryPath path) throws IOException {
         return names.find(path).filter(now -> !isElsewhere(now));
     }

@@ -14,14 +14,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class KnownFilersTest {
-    /** Somebody copies the names, as filer.migrate does, and is never heard of again. */
+    /** A client copies the metadata, as filer.migrate does, and never returns. */
     @Test
     void onlyAFilerInAGroupKeepsDataForWhoHasItsNames() throws IOException {
         assertThat(deletableAfterACopy(true)).isZero();
         assertThat(deletableAfterACopy(false)).isPositive();
     }
 
-    /** It was away for too long. A new filer that got its names would bring back deleted files everywhere. */
+    /**
+     * This filer was offline for too long. A new filer that copied its metadata would resurrect deleted files
+     * everywhere.
+     */
     @Test
     void nobodyIsLetInWhileNothingCanBeChanged() throws IOException {
         MemoryStore store = new MemoryStore();

@@ -50,7 +50,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Files whose content comes from a remote storage. */
+/** Tests files whose content is fetched from remote storage. */
 class RemoteFetchTest {
     private static final EntryPath PATH = EntryPath.parse("/film");
     private static final int ENOUGH_MEMORY = 64 << 20;
@@ -61,13 +61,17 @@ class RemoteFetchTest {
                 .setRemoteEntry(RemoteEntry.newBuilder().setStorageName("far").setRemoteSize(bytes)).build();
     }
 
-    /** A fetch that has begun. */
+    /** Assertions to run against a started fetch. */
     @FunctionalInterface
     private interface Check {
         void run(RemoteFetch fetch, ChunkReader reader) throws IOException;
     }
 
-    /** @param memory for chunks that are stored */
+    /**
+     * Starts a fetch and runs the check against it.
+     *
+     * @param memory the memory budget for storing chunks
+     */
     private static void fetch(int bytes, RemoteStorage storage, ChunkMemory memory, Duration patience, Check check) throws Exception {
         MemoryStore store = new MemoryStore();
         ChangeLog log = ChangeLog.open(store, InstantSource.system(), new Random(1));
@@ -89,7 +93,7 @@ class RemoteFetchTest {
         }
     }
 
-    /** A separate S3 gateway waited for hours. */
+    /** Regression test: a standalone S3 gateway waited for hours. */
     @Test
     void aStorageThatSendsAlmostNothingIsGivenUp() throws Exception {
         CountDownLatch over = new CountDownLatch(1);
@@ -103,7 +107,10 @@ class RemoteFetchTest {
         });
     }
 
-    /** While the memory for chunks is full, a piece becomes several chunks. With the first one alone, the rest of the piece was zeros. */
+    /**
+     * Regression test: when chunk memory is full, a piece is split into several chunks. Only the first was kept, so the
+     * rest of the piece read as zeros.
+     */
     @Test
     void allOfAFileComesAlsoWhileMemoryIsFull() throws Exception {
         byte[] content = new Seed(1).bytes(3 * CHUNK_BYTES / 2);
@@ -127,7 +134,7 @@ class RemoteFetchTest {
         }
     }
 
-    /** The upload of somebody else, who keeps half of the memory. */
+    /** Returns the stream of another upload, which blocks while holding half of the memory. */
     private static InputStream waiting(CountDownLatch begun, CountDownLatch over) {
         return new InputStream() {
             @Override
@@ -147,7 +154,7 @@ class RemoteFetchTest {
         }
     }
 
-    /** Has one object, of which only parts are read. */
+    /** A storage with a single object that supports only range reads. */
     private abstract static class FarStorage implements RemoteStorage {
         @Override
         public List<String> buckets() {
@@ -206,7 +213,7 @@ class RemoteFetchTest {
         }
     }
 
-    /** Sends one byte, and then nothing until the test is over. */
+    /** Sends one byte and then stalls until the test ends. */
     private static final class TricklingStorage extends FarStorage {
         private final CountDownLatch over;
 

@@ -27,17 +27,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Commits changes to the store in groups (group commit): transactions that arrive while a group is written form the
- * next one, so that a slow store is written and synced once for all of them.
+ * Commits changes to the store using group commit: transactions that arrive while one group is being written form the
+ * next, so a slow store is written and synced once for all of them.
  *
- * <p>Every event has a unique, increasing time in nanoseconds since 1970. An event becomes visible together with its
- * change. Safe for all threads.
+ * <p>Every event has a unique, increasing timestamp in nanoseconds since the epoch, and becomes visible atomically with
+ * its change. Thread-safe.
  */
 public final class ChangeLog {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeLog.class);
-    /** Key of the store's signature, as in stores of SeaweedFS. Source: docs/protocol/filer.md, Events. */
+    /** Key of the store's signature, as in SeaweedFS stores. Source: docs/protocol/filer.md, Events. */
     static final ByteString SIGNATURE_KEY = ByteString.copyFromUtf8("filer.store.id");
-    /** Key of the time of the latest dropped event, in decimal. */
+    /** Key of the latest dropped event's timestamp, stored in decimal. */
     private static final ByteString FORGOTTEN_KEY = ByteString.copyFromUtf8("kelp.events-forgotten");
     private static final long LOST_NANOS = 1_000_000_000;
     private static final int EVENTS_IN_PAGE = 1000;
@@ -46,7 +46,7 @@ public final class ChangeLog {
     private final InstantSource clock;
     private final int signature;
     private final GroupCommit commits;
-    /** Events up to this time may have been dropped; 0 if none was. */
+    /** Events up to this time may have been dropped; 0 if none have been. */
     private volatile long forgottenNanos;
     /** Actions to run after changes in a directory. */
     private final Map<String, List<Runnable>> watched = new ConcurrentHashMap<>();
@@ -56,10 +56,10 @@ public final class ChangeLog {
     private final RenamedData renamed;
     private final PendingRenames moves;
     private final LogEpochs starts;
-    /** Whether there may be records of uploads from before that. */
+    /** Whether upload records from a previous run may exist. */
     private volatile boolean hasOldUploads;
     private volatile boolean isShared;
-    /** Why nothing can be changed; empty if it can. */
+    /** The reason changes are rejected, or empty if they are accepted. */
     private volatile String refusal = "";
 
     private ChangeLog(EntryStore store, InstantSource clock, int signature, LogEpochs starts) throws IOException {
@@ -83,11 +83,12 @@ public final class ChangeLog {
             ByteString value = ByteString.copyFrom(ByteBuffer.allocate(Integer.BYTES).putInt(0, signature));
             store.apply(List.of(new StoreChange.PutValue(SIGNATURE_KEY, value)));
         }
-        // Continues after the last event, in case the clock was set back. What a power loss has taken had later times, which other filers
-        // may know: they must not be given again.
+        // Continue after the last event in case the clock went backwards. Events lost in a power failure had later
+        // timestamps that other filers may know, so those must not be reused.
         long now = GroupCommit.nanos(clock.instant());
         long forgotten = store.value(FORGOTTEN_KEY).map(value -> Long.parseLong(value.toStringUtf8())).orElse(0L);
-        // Also if all events were dropped. Earlier times would say to the other filers that they were away for too long.
+        // Applies even if all events were dropped. Earlier timestamps would make the other filers appear to have been
+        // offline too long.
         long last = Math.max(forgotten, LogEpochs.latestNanos(store));
         for (Journal journal : Journal.values()) last = Math.max(last, store.lastNumber(journal));
         long opened = LogEpochs.nextNanos(store, last < now ? now : last + LOST_NANOS);
@@ -100,30 +101,34 @@ public final class ChangeLog {
         return log;
     }
 
-    /** The permanent id of this store, by which replicated changes are recognised. */
+    /** Returns this store's permanent id, which identifies replicated changes. */
     public int signature() {
         return signature;
     }
 
-    /** The time of the latest change. Later reads include all events up to it. */
+    /** Returns the timestamp of the latest change. Subsequent reads include all events up to it. */
     public long latestNanos() {
         return commits.committedNanos();
     }
 
     /**
-     * Waits for running commits and returns the current time: all events up to it can be read, and later ones have a
-     * later time.
+     * Waits for in-flight commits and returns the current time. All events up to it are readable, and future events
+     * will have later timestamps.
      */
     public long settledNanos() {
         return commits.settledNanos();
     }
 
-    /** The same, if everything in renamed directories has its events. @return the highest number if something has not */
+    /**
+     * Like {@link #settledNanos}, provided that all events for renamed directories have been published.
+     *
+     * @return {@code Long.MAX_VALUE} if some are still pending
+     */
     public long settledMovesNanos() {
         return commits.settledMovesNanos();
     }
 
-    /** Makes every later change of a path have a version, for other filers that follow this one. */
+    /** Enables versioning of all subsequent path changes, for filers that follow this one. */
     public synchronized void recordVersions() throws IOException {
         if (versions.isRecording()) return;
         StoreTransaction change = begin();
@@ -133,73 +138,80 @@ public final class ChangeLog {
         commit(change);
     }
 
-    /** That time in the log here, for another filer to keep. */
+    /** Converts a timestamp in this log into a position for another filer to store. */
     public LogPosition position(long nanos) {
         return new LogPosition(nanos, starts.current());
     }
 
     /**
-     * The time of the latest event here that another filer has. It can be earlier than the time of the position, if this filer has lost
-     * changes since then and made others.
+     * Returns the timestamp of the latest local event that a filer at the given position has. This can be earlier than
+     * the position's timestamp if this filer has since lost changes and made others.
      */
     public long validNanos(LogPosition position) {
         return starts.valid(position);
     }
 
-    /** Whether other filers follow this one, or did; or its names were copied. */
+    /** Returns whether other filers follow or have followed this one, or its metadata has been copied. */
     public boolean recordsVersions() {
         return versions.isRecording();
     }
 
-    /** Notes that another filer has these names, too, and may change them at the same time. */
+    /** Records that another filer shares this namespace and may modify it concurrently. */
     public void share() {
         isShared = true;
     }
 
-    /** Whether another filer has these names, too, or had. */
+    /** Returns whether another filer shares, or has shared, this namespace. */
     public boolean isShared() {
         return isShared;
     }
 
     /**
-     * The version of the latest change of a path; {@link EntryVersion#NONE} if it was not recorded. An entry belongs to it if the version
-     * is the same after the entry was read.
+     * Returns the version of a path's latest change, or {@link EntryVersion#NONE} if none was recorded. An entry
+     * matches this version if the version is unchanged after the entry is read.
      */
     public EntryVersion version(EntryPath path) throws IOException {
         if (!versions.isRecording()) return versions.of(path);
-        // The pending renames are read first: when a rename is complete, the path has a version of its own.
+        // Read the pending renames first, because once a rename completes the path has its own version.
         OptionalLong known = moves.nanosOf(path);
         long renamedNanos = known.isPresent() ? known.getAsLong() : commits.settledRenameNanos(path);
         EntryVersion own = versions.of(path);
         return own.nanos() >= renamedNanos ? own : new EntryVersion(renamedNanos, signature);
     }
 
-    /** The version of the state that the names of a hard link share. */
+    /** Returns the version of a hard link's shared state. */
     public EntryVersion linkVersion(ByteString linkId) throws IOException {
         return versions.ofLink(linkId);
     }
 
-    /** The renamed directories whose contents still need their events. */
+    /** Returns the renamed directories whose contents still need events. */
     public PendingRenames moves() {
         return moves;
     }
 
-    /** The paths that had the data of renamed files. */
+    /** Returns the record of paths that held the data of renamed files. */
     public RenamedData renamedData() {
         return renamed;
     }
 
-    /** The position when this process started: what other filers have of this one from before may be more than what is here. */
+    /**
+     * Returns the position at which this process started. Other filers may have earlier changes from this filer that it
+     * has since lost.
+     */
     public long openedNanos() {
         return starts.openedNanos();
     }
 
-    /** Collections of deleted buckets whose data is still there. */
+    /** Returns the collections of deleted buckets whose data has not been removed yet. */
     public DroppedCollections droppedCollections() {
         return dropped;
     }
 
-    /** Makes every commit fail. @param reason for the clients; empty to take changes again */
+    /**
+     * Makes every commit fail.
+     *
+     * @param reason the message for clients, or empty to accept changes again
+     */
     public void refuseChanges(String reason) {
         refusal = reason;
     }
@@ -210,15 +222,15 @@ public final class ChangeLog {
     }
 
     /**
-     * Commits all changes of a transaction.
+     * Commits all changes in a transaction.
      *
-     * @return its events, with their times
-     * @throws IOException if the store failed; whether the changes were made is then unknown, but never only some of them
+     * @return its events, with their timestamps
+     * @throws IOException if the store failed; the outcome is then unknown, but the changes are never partially applied
      */
     public List<SubscribeMetadataResponse> commit(StoreTransaction transaction) throws IOException {
         requireChangeable();
         Set<FileId> stored = uploads.end(transaction);
-        // Before the commit, because a bucket of that name could be made right after it.
+        // Do this before the commit, because a bucket with that name could be created right after it.
         for (DataDeletion deletion : transaction.unneeded) {
             if (!deletion.getCollection().isEmpty()) dropped.add(deletion.getCollection(), GroupCommit.nanos(clock.instant()));
         }
@@ -233,8 +245,8 @@ public final class ChangeLog {
     }
 
     /**
-     * Records that data may be stored under some ids. The record of an id ends with the commit that writes an entry with this chunk, or
-     * that notes it for deletion, or with {@link #endUnused}.
+     * Records that data may be stored under the given ids. An id's record is removed by the commit that writes an entry
+     * with that chunk or queues it for deletion, or by {@link #endUnused}.
      */
     public void beginUploads(Collection<FileId> ids) throws IOException {
         StoreTransaction change = begin();
@@ -242,7 +254,7 @@ public final class ChangeLog {
         commit(change);
     }
 
-    /** Ends the records of ids under which nothing was stored. */
+    /** Removes the records of ids under which nothing was stored. */
     public void endUnused(Collection<FileId> ids) throws IOException {
         StoreTransaction change = begin();
         uploads.endUnused(ids, change);
@@ -250,10 +262,11 @@ public final class ChangeLog {
     }
 
     /**
-     * Notes the data for deletion that was stored before the last start, and for which no entry was written any more. After a power loss
-     * another filer may still have the entry, and send it.
+     * Queues for deletion any data that was stored before the last startup but never got an entry. After a power loss,
+     * another filer may still have the entry and send it.
      *
-     * @param heardNanos everything has arrived that other filers did before they had the changes up to this position
+     * @param appliedNanos the position that all other filers have applied, with all their earlier changes having
+     *     arrived here
      */
     public void discardUploads(long heardNanos) throws IOException {
         if (!hasOldUploads || heardNanos < openedNanos()) return;
@@ -269,14 +282,17 @@ public final class ChangeLog {
         hasOldUploads = false;
     }
 
-    /** Events up to this time may have been dropped, so subscriptions cannot start earlier; 0 if none was. */
+    /**
+     * Returns the time up to which events may have been dropped, or 0 if none have been. Subscriptions cannot start
+     * earlier.
+     */
     public long droppedUntilNanos() {
         return forgottenNanos;
     }
 
-    /** Drops events above this age. */
+    /** Drops events older than the given age. */
     public void forget(Duration age) throws IOException {
-        // A database outside drops what is empty in a journal when it is read, and nothing else reads this one.
+        // An external database prunes the empty parts of a journal on read, and nothing else reads this journal.
         store.read(Journal.UPLOADS, 0, open -> true);
         long oldest = GroupCommit.nanos(clock.instant().minus(age));
         boolean[] isAny = new boolean[1];
@@ -285,17 +301,21 @@ public final class ChangeLog {
             return false;
         });
         if (!isAny[0]) return;
-        // Another filer that had all of them may follow on, however long this one or both were off.
+        // A peer that had all the dropped events can keep following, no matter how long either filer was down.
         long until = versions.isRecording() ? forgetVersions(oldest) : oldest;
         StoreTransaction change = begin();
         change.addToJournal(new StoreChange.Remove(Journal.EVENTS, 1, until));
         change.putValue(FORGOTTEN_KEY, ByteString.copyFromUtf8(Long.toString(until)));
-        // Set before the events are deleted, so that no subscription starts in between.
+        // Set before deleting the events, so that no subscription can start in between.
         forgottenNanos = until;
         commit(change);
     }
 
-    /** Removes the versions of paths that have not changed since. @return the time of the latest event up to that time */
+    /**
+     * Removes the versions of paths that have not changed since the given time.
+     *
+     * @return the timestamp of the latest event up to that time
+     */
     private long forgetVersions(long until) throws IOException {
         long[] position = new long[1];
         List<SubscribeMetadataResponse> page = new ArrayList<>();
@@ -312,8 +332,8 @@ public final class ChangeLog {
     }
 
     /**
-     * Registers an action that runs after each change of an entry in a directory, before the change is acknowledged. Several
-     * servers of a process may watch the same directory.
+     * Registers an action that runs after each entry change in a directory, before the change is acknowledged. Several
+     * servers in one process may watch the same directory.
      */
     public void watch(EntryPath directory, Runnable action) {
         watched.merge(directory.toString(), List.of(action), (before, more) -> Stream.concat(before.stream(), more.stream()).toList());
@@ -326,7 +346,7 @@ public final class ChangeLog {
         if (now != old) now.forEach(Runnable::run);
     }
 
-    /** Syncs the store: everything committed before this call survives a power loss. */
+    /** Syncs the store, so that everything committed before this call survives a power loss. */
     public void sync() throws IOException {
         if (store.syncsBesideChanges()) {
             requireChangeable();
@@ -338,7 +358,7 @@ public final class ChangeLog {
         commit(nothing);
     }
 
-    /** Reads the events after a time, oldest first, until the reader returns false. */
+    /** Reads the events after the given time, oldest first, until the reader returns false. */
     public void read(long afterNanos, EventReader reader) throws IOException {
         Optional<List<SubscribeMetadataResponse>> recent = commits.recentAfter(afterNanos);
         if (recent.isPresent()) {
@@ -359,12 +379,16 @@ public final class ChangeLog {
         if (damaged[0] != null) throw damaged[0];
     }
 
-    /** Whether there are events after this time now. */
+    /** Returns whether there are currently any events after the given time. */
     public boolean isAnyAfter(long nanos) {
         return commits.isAnyAfter(nanos);
     }
 
-    /** @return true as soon as there are events after {@code nanos}, false after the time limit */
+    /**
+     * Waits for new events.
+     *
+     * @return true as soon as there are events after {@code nanos}, or false on timeout
+     */
     public boolean awaitAfter(long nanos, Duration limit) throws InterruptedException {
         return commits.awaitAfter(nanos, limit);
     }
@@ -372,7 +396,11 @@ public final class ChangeLog {
     /** Receives events. */
     @FunctionalInterface
     public interface EventReader {
-        /** @return false to stop */
+        /**
+         * Handles one event.
+         *
+         * @return false to stop
+         */
         boolean read(SubscribeMetadataResponse event) throws IOException;
     }
 }

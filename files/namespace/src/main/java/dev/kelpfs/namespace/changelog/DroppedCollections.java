@@ -13,22 +13,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Collections of deleted buckets whose data is still to be deleted. A new bucket with such a name has to wait, because its own data would
- * be deleted with that of the old one. Safe for all threads.
+ * Tracks the collections of deleted buckets whose data has yet to be removed. A new bucket with the same name must
+ * wait, or its data would be deleted along with the old bucket's. Thread-safe.
  */
 public final class DroppedCollections {
     private static final int MAX_TIMES = 10_000;
     private static final Duration MAX_WAIT = Duration.ofSeconds(15);
 
-    /** By name; completed when the data is deleted. */
+    /** Pending deletions by collection name, completed when the data is gone. */
     private final ConcurrentMap<String, CompletableFuture<Void>> left = new ConcurrentHashMap<>();
-    /** When the collections were dropped for the last time, in nanoseconds since 1970. */
+    /** When each collection was last dropped, in nanoseconds since the epoch. */
     private final Cache<String, Long> dropTimes = Caffeine.newBuilder().maximumSize(MAX_TIMES).executor(Runnable::run).build();
     private volatile boolean isFollowed;
 
     DroppedCollections() {}
 
-    /** Begins to collect names: somebody deletes the data from now on. @param known collections that are left from before */
+    /**
+     * Starts tracking collections, now that a deleter is running.
+     *
+     * @param known the collections left over from a previous run
+     */
     public void follow(Collection<String> known) {
         isFollowed = true;
         known.forEach(name -> add(name, 0));
@@ -40,13 +44,13 @@ public final class DroppedCollections {
         left.computeIfAbsent(name, same -> new CompletableFuture<>());
     }
 
-    /** Whether a collection was dropped after this time, with the data that was in it. */
+    /** Returns whether a collection, and the data in it, was dropped after the given time. */
     public boolean isDroppedSince(String name, long epochNanos) {
         Long time = dropTimes.getIfPresent(name);
         return time != null && time >= epochNanos;
     }
 
-    /** Notes that the data of a collection is deleted. */
+    /** Records that a collection's data has been deleted. */
     public void deleted(String name) {
         CompletableFuture<Void> waited = left.remove(name);
         if (waited != null) waited.complete(null);
@@ -56,7 +60,11 @@ public final class DroppedCollections {
         return left.isEmpty();
     }
 
-    /** Waits a while until no data of a collection is left to be deleted. @return false if that took too long */
+    /**
+     * Waits a bounded time for a collection's data to be deleted.
+     *
+     * @return false on timeout
+     */
     public boolean awaitDeleted(String name) throws InterruptedIOException {
         CompletableFuture<Void> deleted = left.get(name);
         if (deleted == null) return true;

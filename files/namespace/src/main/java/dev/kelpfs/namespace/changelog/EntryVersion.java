@@ -6,10 +6,10 @@ import java.nio.ByteBuffer;
 import java.util.Comparator;
 
 /**
- * Orders the changes of one path at several filers: the later time wins, then the higher signature.
+ * Orders the changes to one path across filers: the later timestamp wins, then the higher signature.
  *
- * @param nanos time of the event at the filer where the change was made
- * @param signature of that filer
+ * @param nanos the event's timestamp on the originating filer
+ * @param signature that filer's signature
  */
 public record EntryVersion(long nanos, int signature) implements Comparable<EntryVersion> {
     /** The version of a path whose last change was not recorded. Lower than all others. */
@@ -26,7 +26,7 @@ public record EntryVersion(long nanos, int signature) implements Comparable<Entr
         return PathVersion.newBuilder().setTsNs(nanos).setSignature(signature).build();
     }
 
-    /** 12 bytes: time i64, signature i32, big-endian. */
+    /** Encodes the version in 12 bytes: time i64, signature i32, big-endian. */
     ByteString encode() {
         return ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(nanos).putInt(signature).flip());
     }

@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The versions of changed paths, deleted ones included. A filer records them once another filer follows it. They are kept as long as the
- * events of the changes.
+ * The versions of changed paths, including deleted ones. A filer starts recording them once another filer follows it.
+ * They are retained as long as the corresponding events.
  */
 final class EntryVersions {
     private static final ByteString RECORDING_KEY = ByteString.copyFromUtf8("kelp.replicated");
     private static final ByteString PREFIX = ByteString.copyFromUtf8("kelp.v.");
-    /** Of the hash of a path: short keys fit into every database. */
+    /** Length of the path hash, kept short so that keys fit in every database. */
     private static final int HASH_BYTES = 16;
 
     private final EntryStore store;
@@ -43,7 +43,11 @@ final class EntryVersions {
         return isRecording;
     }
 
-    /** Every change that is committed after this has a version. @return the change that makes it permanent */
+    /**
+     * Enables versioning for every change committed from now on.
+     *
+     * @return the change that persists this setting
+     */
     StoreChange record() {
         isRecording = true;
         return new StoreChange.PutValue(RECORDING_KEY, ByteString.copyFromUtf8("true"));
@@ -76,13 +80,16 @@ final class EntryVersions {
         changes.add(new StoreChange.PutValue(linkKey(linkId), version.encode()));
     }
 
-    /** A parent that had to be made for a replicated entry must not win over the one that another filer has. */
+    /**
+     * Returns the version of a path in a replicated change. A parent created implicitly for a replicated entry must not
+     * supersede another filer's copy.
+     */
     private EntryVersion replicated(StoreTransaction.Replicated change, EntryPath path, EntryVersion here) throws IOException {
         if (path.equals(change.path())) return change.version();
         return of(path).equals(EntryVersion.NONE) ? EntryVersion.NONE : here;
     }
 
-    /** The removal of the versions that belong to these events, unless their paths have changed after that time. */
+    /** Returns the changes that remove these events' versions, except for paths changed after the given time. */
     List<StoreChange> outdated(List<SubscribeMetadataResponse> events, long untilNanos) throws IOException {
         List<StoreChange> removals = new ArrayList<>();
         Set<EntryPath> seen = new HashSet<>();
@@ -102,7 +109,7 @@ final class EntryVersions {
         return key(path.toString().getBytes(UTF_8));
     }
 
-    /** No path begins with this. */
+    /** Returns the key for a hard link, using a prefix that no path can start with. */
     private static ByteString linkKey(ByteString linkId) {
         return key(ByteString.copyFromUtf8("link ").concat(linkId).toByteArray());
     }

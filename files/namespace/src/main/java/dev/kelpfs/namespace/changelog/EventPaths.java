@@ -6,11 +6,11 @@ import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** Reads the paths in events. */
+/** Extracts the paths from events. */
 public final class EventPaths {
     private EventPaths() {}
 
-    /** The paths that changed: none, one, or the new and the old one of a rename. */
+    /** Returns the changed paths: none, one, or the new and old paths of a rename. */
     public static Set<EntryPath> of(SubscribeMetadataResponse event) {
         EventNotification change = event.getEventNotification();
         Set<EntryPath> paths = new LinkedHashSet<>();

@@ -25,8 +25,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes transactions in groups: those that arrive while a group is written form the next one. Gives every event and every record of a
- * journal its time, which is unique and rises. Safe for all threads.
+ * Writes transactions in groups: those that arrive while one group is being written form the next. Assigns every event
+ * and journal record a unique, increasing timestamp. Thread-safe.
  */
 final class GroupCommit {
     private static final int MAX_CHANGES_IN_GROUP = 4096;
@@ -40,20 +40,24 @@ final class GroupCommit {
     private final PendingRenames moves;
     private final long openedNanos;
     private final Queue<Waiting> queue = new ConcurrentLinkedQueue<>();
-    /** Whether a thread writes a group now. */
+    /** Whether a thread is currently writing a group. */
     private final AtomicBoolean hasWriter = new AtomicBoolean();
     private final ReentrantLock writing = new ReentrantLock();
-    /** The latest assigned time. Guarded by {@link #writing}. */
+    /** The latest assigned timestamp. */
     @GuardedBy("writing")
     private long givenNanos;
-    /** The time of the latest transaction. Everything up to it can be read. */
+    /** Timestamp of the latest transaction. Everything up to it is readable. */
     private volatile long committedNanos;
-    /** The time of the latest event; transactions without events are later. */
+    /** Timestamp of the latest event. Transactions without events may be later. */
     private volatile long eventNanos;
     private final Object news = new Object();
     private final RecentEvents recent;
 
-    /** @param openedNanos of the log's start: later than all times that were given before */
+    /**
+     * Creates a committer.
+     *
+     * @param openedNanos the log's start position, which is later than all previously assigned timestamps
+     */
     GroupCommit(
             EntryStore store, InstantSource clock, int signature, OpenUploads uploads, EntryVersions versions, RenamedData renamed,
             PendingRenames moves, long openedNanos, long lastEventNanos) {
@@ -71,12 +75,15 @@ final class GroupCommit {
         this.recent = new RecentEvents(openedNanos);
     }
 
-    /** A transaction that is being committed. Its other fields belong to the thread that writes the group, until that is done. */
+    /**
+     * A transaction being committed. Its other fields are owned by the thread that writes the group until that
+     * finishes.
+     */
     private static final class Waiting {
         final StoreTransaction transaction;
         final List<SubscribeMetadataResponse> events;
         final List<StoreChange> changes = new ArrayList<>();
-        /** Has a permit when the transaction is done, or when its thread is to write the next group. */
+        /** Released when the transaction is done or its thread must write the next group. */
         final Semaphore wakeUps = new Semaphore(0);
         @Nullable IOException failure;
         volatile boolean done;
@@ -92,7 +99,11 @@ final class GroupCommit {
         }
     }
 
-    /** @return the events with their times */
+    /**
+     * Commits a transaction.
+     *
+     * @return its events, with their timestamps
+     */
     List<SubscribeMetadataResponse> commit(StoreTransaction transaction) throws IOException {
         Waiting waiter = new Waiting(transaction);
         queue.add(waiter);
@@ -105,8 +116,8 @@ final class GroupCommit {
     }
 
     /**
-     * Writes the next group, unless the transaction is done already. All threads of a group are woken together: if each had to take a lock
-     * first, one would wait for the other, and a busy machine takes milliseconds to wake a thread.
+     * Writes the next group unless the transaction is already done. All threads in a group are woken together: if each
+     * had to take a lock first they would wake serially, and waking a thread takes milliseconds on a busy machine.
      */
     private void writeFor(Waiting waiter) {
         writing.lock();
@@ -115,13 +126,13 @@ final class GroupCommit {
         } finally {
             writing.unlock();
             hasWriter.set(false);
-            // Who came during the write waits, and must write the next group.
+            // A thread that arrived during the write is waiting and must write the next group.
             Waiting next = queue.peek();
             if (next != null) next.wakeUps.release();
         }
     }
 
-    /** Changes that depend on what no transaction may change meanwhile. */
+    /** Computes changes from state that no transaction may modify concurrently. */
     @FunctionalInterface
     interface Exclusive {
         List<StoreChange> changes() throws IOException;
@@ -140,7 +151,11 @@ final class GroupCommit {
         return committedNanos;
     }
 
-    /** Waits for running commits. @return the current time: what was committed is not later, what comes is */
+    /**
+     * Waits for in-flight commits.
+     *
+     * @return the current time, which is no earlier than any committed change and earlier than any future one
+     */
     long settledNanos() {
         writing.lock();
         try {
@@ -151,7 +166,11 @@ final class GroupCommit {
         }
     }
 
-    /** The same, if everything in renamed directories has its events. @return the highest number if something has not */
+    /**
+     * Like {@link #settledNanos}, provided that all events for renamed directories have been published.
+     *
+     * @return {@code Long.MAX_VALUE} if some are still pending
+     */
     long settledMovesNanos() {
         writing.lock();
         try {
@@ -162,10 +181,10 @@ final class GroupCommit {
     }
 
     /**
-     * Waits for running commits.
+     * Waits for in-flight commits and looks up pending renames.
      *
-     * @return the time of the latest rename that concerns a path; 0 if there is none
-     * @throws IOException if the store has not said whether it made one
+     * @return the timestamp of the latest rename that affects the path, or 0 if there is none
+     * @throws IOException if the outcome of such a rename is unknown
      */
     long settledRenameNanos(EntryPath path) throws IOException {
         writing.lock();
@@ -177,7 +196,7 @@ final class GroupCommit {
         }
     }
 
-    /** @return the events after a time, oldest first; empty if they must be read from the store */
+    /** Returns the events after the given time, oldest first, or empty if they must be read from the store. */
     Optional<List<SubscribeMetadataResponse>> recentAfter(long nanos) {
         return recent.after(nanos);
     }
@@ -209,7 +228,7 @@ final class GroupCommit {
                 collect(next);
             }
             apply(group);
-            // Before anybody is told that they can be read.
+            // Do this before announcing that the events are readable.
             if (group.stream().allMatch(each -> each.failure == null)) group.forEach(each -> recent.add(each.events));
             else recent.forget(givenNanos);
             committedNanos = givenNanos;
@@ -235,7 +254,10 @@ final class GroupCommit {
         each.transaction.announcedMove.ifPresent(moves::end);
     }
 
-    /** A change that the store cannot hold, such as a name that a database refuses, must not make the others of its group fail. */
+    /**
+     * Applies a group. A change that the store rejects, such as a name the database cannot hold, must not fail the rest
+     * of its group.
+     */
     private void apply(List<Waiting> group) throws IOException {
         List<StoreChange> together = new ArrayList<>();
         group.forEach(each -> together.addAll(each.changes));
@@ -244,7 +266,8 @@ final class GroupCommit {
         } catch (IOException failed) {
             if (group.size() == 1) throw failed;
             for (Waiting each : group) {
-                // Throws if the store does not answer: then there is no point in trying the others, each for the time that this takes.
+                // Throws if the store is unreachable, since there is then no point in waiting for each remaining change
+                // to time out.
                 store.value(ChangeLog.SIGNATURE_KEY);
                 try {
                     store.apply(each.changes);
@@ -260,7 +283,8 @@ final class GroupCommit {
         StoreTransaction transaction = waiting.transaction;
         List<StoreChange> changes = waiting.changes;
         changes.addAll(transaction.changes);
-        // Later changes here get a later time than what they replace, also if the clock of the other filer is ahead.
+        // Later local changes must get later timestamps than what they replace, even if the other filer's clock is
+        // ahead.
         givenNanos = Math.max(givenNanos, transaction.afterNanos);
         for (SubscribeMetadataResponse.Builder event : transaction.events) {
             EventNotification.Builder content = event.getEventNotificationBuilder();

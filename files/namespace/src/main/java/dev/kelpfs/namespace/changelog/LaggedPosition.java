@@ -4,8 +4,8 @@ import dev.kelpfs.core.Ticker;
 import java.time.Duration;
 
 /**
- * A position that was the latest in the log a while ago, by a clock that nobody sets: the times in the log can be far ahead, because they
- * follow the clocks of other filers. Used by one thread.
+ * A position that was the head of the log a while ago, measured with a monotonic clock because log timestamps follow
+ * other filers' clocks and can be far ahead. Not thread-safe.
  */
 public final class LaggedPosition {
     private final ChangeLog log;
@@ -15,7 +15,11 @@ public final class LaggedPosition {
     private long sampledPosition;
     private long sampledNanos;
 
-    /** @param age how old the position is at least; at most twice that if it is asked for often */
+    /**
+     * Creates a tracker.
+     *
+     * @param age the minimum age of the position; with frequent calls, it is at most twice this
+     */
     public LaggedPosition(ChangeLog log, Ticker ticker, Duration age) {
         this.log = log;
         this.ticker = ticker;
@@ -24,7 +28,7 @@ public final class LaggedPosition {
         this.sampledNanos = ticker.nanos();
     }
 
-    /** @return 0 at the beginning */
+    /** Returns the lagged position, which is initially 0. */
     public long nanos() {
         if (ticker.since(sampledNanos).compareTo(age) >= 0) {
             position = sampledPosition;

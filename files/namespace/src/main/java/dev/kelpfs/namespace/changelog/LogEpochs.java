@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The starts of a change log that others follow. A power loss takes the latest events, which others may have, and the next ones can have
- * earlier times, because times follow the clocks of other filers. The list tells how much of a position from before such a loss still
- * holds.
+ * The epochs (process starts) of a change log that other filers follow. A power failure can lose the latest events,
+ * which others may already have, and subsequent events can have earlier timestamps because timestamps follow other
+ * filers' clocks. This list determines how much of a position from before such a loss is still valid.
  */
 final class LogEpochs {
     private static final ByteString KEY = ByteString.copyFromUtf8("kelp.starts");
-    /** Of a filer that starts each day, three years. */
+    /** Three years of history for a filer that restarts daily. */
     private static final int MAX_STARTS = 1000;
-    /** So many starts in a row give different times. */
+    /** Number of consecutive starts that are guaranteed to assign distinct timestamps. */
     private static final int STARTS_APART = 1 << 10;
 
     private final LogStart current;
-    /** The latest last; without the current one until that is recorded. */
+    /** The recorded starts, oldest first. Excludes the current one until it is recorded. */
     private volatile List<LogStart> starts;
 
     private LogEpochs(LogStart current, List<LogStart> starts) {
@@ -30,25 +30,37 @@ final class LogEpochs {
         this.starts = starts;
     }
 
-    /** @param id random, not 0 */
+    /**
+     * Loads the recorded starts.
+     *
+     * @param id a random, nonzero id for the current start
+     */
     static LogEpochs open(EntryStore store, long id, long openedNanos) throws IOException {
         return new LogEpochs(LogStart.newBuilder().setId(id).setOpenedNs(openedNanos).build(), read(store));
     }
 
-    /** The position of the latest recorded start; 0 if there is none. Events after it may have been lost, and others may have them. */
+    /**
+     * Returns the position of the latest recorded start, or 0 if there is none. Events after it may have been lost
+     * locally but exist on other filers.
+     */
     static long latestNanos(EntryStore store) throws IOException {
         List<LogStart> before = read(store);
         return before.isEmpty() ? 0 : before.getLast().getOpenedNs();
     }
 
-    /** The position of the next start. @param earliestNanos it is at most a microsecond later */
+    /**
+     * Returns the position for the next start.
+     *
+     * @param earliestNanos the lower bound; the result is at most a microsecond later
+     */
     static long nextNanos(EntryStore store, long earliestNanos) throws IOException {
         return likeStart(latestNanos(store) + 1, earliestNanos);
     }
 
     /**
-     * The first time, from one on, that this start may give to a change. Starts divide all times among them by the last digits. Otherwise
-     * one could give a time again that was given before a power loss: other filers would take two different changes for the same.
+     * Returns the first timestamp at or after the given one that this start may assign. Starts partition the timestamps
+     * by their low bits. Otherwise a timestamp assigned before a power loss could be reused, and other filers would
+     * mistake two different changes for the same one.
      */
     static long likeStart(long openedNanos, long earliestNanos) {
         return earliestNanos + Math.floorMod(openedNanos - earliestNanos, STARTS_APART);
@@ -59,7 +71,7 @@ final class LogEpochs {
         return saved.isEmpty() ? List.of() : List.copyOf(dev.kelpfs.wire.kelp.LogEpochs.parseFrom(saved.get()).getStartsList());
     }
 
-    /** @return the change that records this start. It has to be durable before another filer gets a position */
+    /** Returns the change that records this start. It must be durable before any position is given to another filer. */
     StoreChange record() {
         List<LogStart> all = new ArrayList<>(starts);
         all.add(current);
@@ -75,12 +87,16 @@ final class LogEpochs {
         return current.getOpenedNs();
     }
 
-    /** The time of the latest event here that a filer has which reached this position: what it has beyond may be lost here. */
+    /**
+     * Returns the timestamp of the latest local event that a filer at this position has. Anything it has beyond that
+     * may have been lost locally.
+     */
     long valid(LogPosition position) {
-        // Earlier releases did not say to which start a position belongs.
+        // Earlier releases did not record which start a position belongs to.
         if (position.start() == 0 || position.start() == current.getId()) return position.nanos();
         long nanos = Math.min(position.nanos(), current.getOpenedNs());
-        // An unknown start belongs to what a copy of the store did after it was made, or it is older than all of a full list.
+        // An unknown start either belongs to a copy of this store, after it was copied, or is older than everything in
+        // a full list.
         boolean isLater = starts.size() >= MAX_STARTS && starts.stream().noneMatch(start -> start.getId() == position.start());
         for (LogStart start : starts) {
             if (isLater) nanos = Math.min(nanos, start.getOpenedNs());

@@ -4,26 +4,27 @@ import com.google.protobuf.ByteString;
 import java.util.HexFormat;
 
 /**
- * A position in the change log of another filer, as it is kept by the one that follows.
+ * A position in another filer's change log, as stored by its follower.
  *
- * @param nanos the time of an event; 0 for the beginning
- * @param start of the log to which the time belongs, because after a power loss later events can have earlier times; 0 if it is not known
+ * @param nanos an event timestamp, or 0 for the beginning
+ * @param start the log start (epoch) that the timestamp belongs to, needed because later events can have earlier
+ *     timestamps after a power loss; 0 if unknown
  */
 public record LogPosition(long nanos, long start) {
     public static final LogPosition BEGINNING = new LogPosition(0, 0);
 
-    /** The time in decimal digits, a blank, and the start in hexadecimal ones. */
+    /** Encodes the position as the decimal timestamp, a space, and the hexadecimal start. */
     public ByteString encode() {
         return ByteString.copyFromUtf8(nanos + " " + HexFormat.of().toHexDigits(start));
     }
 
-    /** Earlier releases did not keep the start. */
+    /** Decodes a position. Earlier releases did not store the start. */
     public static LogPosition decode(ByteString bytes) {
         String[] parts = bytes.toStringUtf8().split(" ");
         return new LogPosition(Long.parseLong(parts[0]), parts.length == 1 ? 0 : HexFormat.fromHexDigitsToLong(parts[1]));
     }
 
-    /** Whether it has to be kept instead of an earlier one of the same log. */
+    /** Returns whether this position should replace an earlier one from the same log. */
     public boolean isBehind(LogPosition earlier) {
         return start != earlier.start || nanos > earlier.nanos;
     }

@@ -21,24 +21,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ids of chunks that are being stored, or soon may be, for entries that are still to be written. Each has a record in the store, which is
- * removed in the same step that writes the entry, or that notes the chunk for deletion. So the records that a crash leaves are those of
- * data without an entry.
- * Safe for all threads.
+ * Tracks the ids of chunks that are being stored, or soon may be, for entries not yet written. Each has a record in the
+ * store, which is removed atomically with writing the entry or queuing the chunk for deletion. Any records left after a
+ * crash therefore identify orphaned data. Thread-safe.
  */
 final class OpenUploads {
     private static final Logger LOG = LoggerFactory.getLogger(OpenUploads.class);
 
-    /** The numbers of the records. */
+    /** Journal record numbers by chunk id. */
     private final ConcurrentMap<FileId, Long> records = new ConcurrentHashMap<>();
 
-    /** Takes over a record of an earlier process. @return true */
+    /**
+     * Restores a record from a previous run.
+     *
+     * @return always true
+     */
     boolean restore(JournalRecord record) {
         for (FileChunk chunk : chunks(record)) ChunkIds.of(chunk).ifPresent(id -> records.put(id, record.number()));
         return true;
     }
 
-    /** What a record names. */
+    /** Returns the chunks listed in a record. */
     static List<FileChunk> chunks(JournalRecord record) {
         try {
             return DataDeletion.parseFrom(record.bytes()).getChunksList();
@@ -48,7 +51,11 @@ final class OpenUploads {
         }
     }
 
-    /** The change that records a chunk. @param number unique in the journal */
+    /**
+     * Returns the change that records a chunk.
+     *
+     * @param number a record number that is unique in the journal
+     */
     StoreChange begin(FileId id, long number) {
         records.put(id, number);
         FileChunk chunk = FileChunk.newBuilder().setFileId(id.toString()).build();
@@ -56,9 +63,9 @@ final class OpenUploads {
     }
 
     /**
-     * Adds the removal of the records whose chunks get an entry, or are noted for deletion.
+     * Adds to the transaction the removal of the records whose chunks it references or queues for deletion.
      *
-     * @return their ids, for {@link #ended} after the commit
+     * @return their ids, to pass to {@link #ended} after the commit
      */
     Set<FileId> end(StoreTransaction transaction) {
         if (records.isEmpty()) return Set.of();
@@ -66,7 +73,7 @@ final class OpenUploads {
         for (StoreChange change : transaction.changes) {
             if (change instanceof StoreChange.Put(EntryPath _, Entry entry)) addOpen(entry.getChunksList(), ended);
         }
-        // The chunks of a hard link are in its events, if not in its entry.
+        // A hard link's chunks appear in its events even if they are not in its entry.
         for (SubscribeMetadataResponse.Builder event : transaction.events) {
             addOpen(event.getEventNotification().getNewEntry().getChunksList(), ended);
         }
@@ -78,7 +85,7 @@ final class OpenUploads {
         return ended;
     }
 
-    /** Adds the removal of the records of ids under which nothing was stored. */
+    /** Adds to the transaction the removal of the records of ids under which nothing was stored. */
     void endUnused(Collection<FileId> ids, StoreTransaction transaction) {
         for (FileId id : ids) {
             Long number = records.remove(id);
@@ -90,7 +97,7 @@ final class OpenUploads {
         for (FileChunk chunk : chunks) ChunkIds.of(chunk).filter(records::containsKey).ifPresent(ids::add);
     }
 
-    /** Forgets chunks after the commit that removed their records. */
+    /** Stops tracking chunks after the commit that removed their records. */
     void ended(Set<FileId> ids) {
         ids.forEach(records::remove);
     }

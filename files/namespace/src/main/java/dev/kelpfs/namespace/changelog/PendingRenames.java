@@ -14,16 +14,21 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Renamed directories whose contents have no events, and so no versions, of their own yet. Until then the rename is the latest change of
- * everything below its two paths. If another filer got such a path with the version from before, and a power loss undid the rename here,
- * two different states would have the same version. Changed by the thread that writes a group, read by all.
+ * Tracks renamed directories whose contents have no events, and therefore no versions, yet. Until they do, the rename
+ * counts as the latest change to everything below both paths. If another filer received such a path with its previous
+ * version and a power loss undid the rename here, two different states would share a version. Modified only by the
+ * thread that writes a group; readable by any thread.
  */
 public final class PendingRenames {
     private final EntryStore store;
-    /** By the time of the event of the directory itself, which is the number of the record, too. */
+    /** Keyed by the timestamp of the directory's own event, which is also the record number. */
     private final Map<Long, Move> moves = new ConcurrentHashMap<>();
 
-    /** @param isMade false while it is written, and if it is not known whether that has worked */
+    /**
+     * A pending rename.
+     *
+     * @param isCommitted false while it is being written or its outcome is unknown
+     */
     private record Move(EntryPath from, EntryPath to, boolean isMade) {
         static Move of(DirectoryMove move, boolean isMade) {
             return new Move(EntryPath.parse(move.getFrom()), EntryPath.parse(move.getTo()), isMade);
@@ -39,28 +44,28 @@ public final class PendingRenames {
         for (JournalRecord open : recorded()) made(open.number(), DirectoryMove.parseFrom(open.bytes()));
     }
 
-    /** The records: {@link DirectoryMove}. */
+    /** Returns the journal records, each a {@link DirectoryMove}. */
     public List<JournalRecord> recorded() throws IOException {
         List<JournalRecord> open = new ArrayList<>();
         store.read(Journal.MOVES, 0, open::add);
         return open;
     }
 
-    /** Whether there is one, or may be one. */
+    /** Returns whether any rename is, or may be, pending. */
     public boolean isAny() {
         return !moves.isEmpty();
     }
 
-    /** Whether this one is there, or may be. */
+    /** Returns whether the given rename is, or may be, pending. */
     public boolean isOpen(DirectoryMove move) {
         return moves.containsValue(Move.of(move, false)) || moves.containsValue(Move.of(move, true));
     }
 
     /**
-     * Finds out whether a directory was renamed although the commit failed. Both of its paths have to be locked since then, and the store
-     * must have made a change since.
+     * Determines whether a directory was renamed although its commit failed. Both paths must have stayed locked since
+     * then, and the store must have applied a later change.
      *
-     * @return the number of its record; empty if it was not renamed
+     * @return the record number, or empty if the directory was not renamed
      */
     public OptionalLong find(DirectoryMove move) throws IOException {
         for (JournalRecord open : recorded()) {
@@ -72,12 +77,12 @@ public final class PendingRenames {
         return OptionalLong.empty();
     }
 
-    /** Where an entry is by now that was below the old path of one of these. */
+    /** Returns the current path of an entry that was below the old path of a pending rename. */
     public Optional<EntryPath> placeOf(EntryPath path) {
         return moves.values().stream().filter(move -> path.isBelow(move.from)).map(move -> path.moved(move.from, move.to)).findFirst();
     }
 
-    /** Adds one before its commit, so that nobody sees a renamed directory which is not here. */
+    /** Registers a rename before its commit, so that no reader sees a renamed directory that is not tracked here. */
     void begin(long nanos, DirectoryMove move) {
         moves.put(nanos, Move.of(move, false));
     }
@@ -86,12 +91,15 @@ public final class PendingRenames {
         moves.put(nanos, Move.of(move, true));
     }
 
-    /** Everything in there has its events. */
+    /** Removes a rename once all events for its contents are published. */
     void end(long nanos) {
         moves.remove(nanos);
     }
 
-    /** The time of the latest rename that concerns a path; 0 if there is none; empty if one may be made or not. */
+    /**
+     * Returns the timestamp of the latest rename that affects a path, 0 if there is none, or empty if the outcome of
+     * one is unknown.
+     */
     OptionalLong nanosOf(EntryPath path) {
         long latest = 0;
         for (Map.Entry<Long, Move> each : moves.entrySet()) {

@@ -9,22 +9,26 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-/** The latest events, so that subscribers who have all but these need not read the store. Safe for all threads. */
+/** Caches the latest events, so that nearly caught-up subscribers need not read the store. Thread-safe. */
 final class RecentEvents {
     private static final int MAX_EVENTS = 1024;
     private static final long MAX_BYTES = 1 << 20;
 
     private final Deque<SubscribeMetadataResponse> events = new ArrayDeque<>();
-    /** All events after this time are here. */
+    /** All events after this time are cached. */
     private long afterNanos;
     private long bytes;
 
-    /** @param afterNanos no event has a later time yet */
+    /**
+     * Creates an empty cache.
+     *
+     * @param afterNanos a time that no existing event exceeds
+     */
     RecentEvents(long afterNanos) {
         this.afterNanos = afterNanos;
     }
 
-    /** Takes events that are in the store, in the order of their times. */
+    /** Adds events that have been written to the store, in timestamp order. */
     synchronized void add(List<SubscribeMetadataResponse> made) {
         for (SubscribeMetadataResponse event : made) {
             events.addLast(event);
@@ -37,14 +41,14 @@ final class RecentEvents {
         }
     }
 
-    /** Nobody knows which events up to this time are in the store. */
+    /** Clears the cache because it is unknown which events up to this time reached the store. */
     synchronized void forget(long untilNanos) {
         events.clear();
         bytes = 0;
         afterNanos = untilNanos;
     }
 
-    /** @return the events after a time, oldest first; empty if only the store has all of them */
+    /** Returns the events after the given time, oldest first, or empty if they are not all cached. */
     synchronized Optional<List<SubscribeMetadataResponse>> after(long nanos) {
         if (nanos < afterNanos) return Optional.empty();
         List<SubscribeMetadataResponse> found = new ArrayList<>();

@@ -21,28 +21,31 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The paths that had the data of renamed files. A file that is renamed at one filer and changed at another one at the same time is at both
- * paths afterwards, with the same data. So the data can only be deleted when none of these paths has it. Recorded while other filers have
- * the names, too.
+ * Tracks the paths that have held the data of renamed files. A file that is renamed on one filer and concurrently
+ * modified on another ends up at both paths with the same data, so the data can be deleted only when none of these
+ * paths references it. Recorded only while other filers share the namespace.
  */
 public final class RenamedData {
-    /** Stands for further paths that are not recorded: the data must stay. */
+    /** Placeholder for additional unrecorded paths, which means the data must be kept. */
     public static final String MORE = "";
     private static final ByteString PREFIX = ByteString.copyFromUtf8("kelp.d.");
     private static final int ID_BYTES = Integer.BYTES + Long.BYTES + Integer.BYTES;
     private static final int MAX_PATHS = 64;
-    /** No path contains it. */
+    /** A character that no path contains. */
     private static final String SEPARATOR = "\0";
 
     private final EntryStore store;
-    /** What the group that is being written changes. Used only by the thread that writes it. */
+    /** The changes made by the group being written. Confined to the writing thread. */
     private final Map<ByteString, Set<String>> writing = new HashMap<>();
 
     RenamedData(EntryStore store) {
         this.store = store;
     }
 
-    /** All paths that had one of these chunks; empty if none was renamed. May contain {@link #MORE}. */
+    /**
+     * Returns all paths that have held any of these chunks, or an empty set if none was renamed. May contain
+     * {@link #MORE}.
+     */
     public Set<String> pathsOf(List<FileChunk> chunks) throws IOException {
         Set<String> paths = new LinkedHashSet<>();
         for (FileChunk chunk : chunks) {
@@ -52,7 +55,7 @@ public final class RenamedData {
         return paths;
     }
 
-    /** Forgets the paths of deleted data. */
+    /** Drops the recorded paths of deleted data. */
     public void forget(List<FileChunk> chunks, StoreTransaction transaction) throws IOException {
         for (FileChunk chunk : chunks) {
             ByteString key = key(chunk);
@@ -64,7 +67,7 @@ public final class RenamedData {
         writing.clear();
     }
 
-    /** Adds the paths between which this transaction moves data. */
+    /** Records the paths between which this transaction moves data. */
     void add(StoreTransaction transaction, List<StoreChange> changes) throws IOException {
         Map<ByteString, Set<String>> moved = new LinkedHashMap<>();
         for (FileChunk chunk : transaction.renamedChunks) add(key(chunk), transaction.renamedPaths, moved);
@@ -72,7 +75,7 @@ public final class RenamedData {
         for (SubscribeMetadataResponse.Builder event : transaction.events) {
             EventNotification change = event.getEventNotification();
             String old = EntryPath.of(event.getDirectory(), change.getOldEntry().getName()).toString();
-            // One that is replaced where it is keeps its data, or drops it.
+            // An entry replaced in place either keeps its data or drops it.
             if (transaction.events.size() == 1 && old.equals(newPath(change))) continue;
             for (FileChunk chunk : change.getOldEntry().getChunksList()) left.put(key(chunk), old);
         }
@@ -101,7 +104,7 @@ public final class RenamedData {
             known.add(MORE);
         }
         writing.put(key, known);
-        // The separator in front tells no path from none.
+        // The leading separator distinguishes an empty path from an absent value.
         changes.add(new StoreChange.PutValue(key, ByteString.copyFromUtf8(SEPARATOR + String.join(SEPARATOR, known))));
     }
 
@@ -116,7 +119,10 @@ public final class RenamedData {
         return change.hasNewEntry() ? EntryPath.of(change.getNewParentPath(), change.getNewEntry().getName()).toString() : "";
     }
 
-    /** The prefix, then 16 bytes: volume u32, key u64, cookie u32, big-endian. Empty for a chunk without a valid id. */
+    /**
+     * Returns the key: the prefix followed by 16 bytes (volume u32, key u64, cookie u32, big-endian). Empty for a chunk
+     * without a valid id.
+     */
     private static ByteString key(FileChunk chunk) {
         return ChunkIds.of(chunk).map(RenamedData::key).orElse(ByteString.EMPTY);
     }

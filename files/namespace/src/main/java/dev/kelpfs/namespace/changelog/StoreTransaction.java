@@ -23,8 +23,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * An atomic group of changes to entries, with their events and the data to delete afterwards. Created and filled by one
- * thread, then committed once.
+ * An atomic group of entry changes, with their events and the data to delete afterwards. Built by a single thread, then
+ * committed once.
  */
 public final class StoreTransaction {
     private static final EntryPath EVENT_FILES = EntryPath.parse("/topics/.system/log");
@@ -38,25 +38,25 @@ public final class StoreTransaction {
     Optional<DirectoryMove> move = Optional.empty();
     OptionalLong announcedMove = OptionalLong.empty();
     Optional<Replicated> replicated = Optional.empty();
-    /** The events of this transaction are later. */
+    /** This transaction's events get timestamps later than this. */
     long afterNanos;
     final Set<EntryPath> unversioned = new HashSet<>();
     List<FileChunk> renamedChunks = List.of();
     List<String> renamedPaths = List.of();
 
-    /** The path that this transaction brings to the state of another filer. */
+    /** The path that this transaction updates to another filer's state. */
     record Replicated(EntryPath path, EntryVersion version) {}
 
     StoreTransaction(EntryReader store) {
         this.pending = new PendingEntries(store);
     }
 
-    /** The store as it will be after the commit, except for moves. */
+    /** Returns a view of the store as it will be after the commit, excluding moves. */
     public EntryReader entries() {
         return pending;
     }
 
-    /** Reads entries that the change will look for. It has to hold their locks until it is committed. */
+    /** Prefetches entries that the change will look up. The caller must hold their locks until the commit. */
     public void readAhead(List<EntryPath> paths) throws IOException {
         pending.prepare(paths);
     }
@@ -70,20 +70,20 @@ public final class StoreTransaction {
         return durable;
     }
 
-    /** Writes a new entry, with an event. */
+    /** Writes a new entry and emits an event. */
     public void create(EntryPath path, Entry entry, Origin origin) {
         put(path, entry);
         announce(path, origin, EventNotification.newBuilder()
                 .setNewEntry(entry).setNewParentPath(path.parent().toString()).setDeleteChunks(true));
     }
 
-    /** Writes a parent directory that was created for an entry, with an event. */
+    /** Writes an implicitly created parent directory and emits an event. */
     public void createParent(EntryPath path, Entry entry, Origin origin) {
         put(path, entry);
         announce(path, origin.ofSideEffect(), EventNotification.newBuilder().setNewEntry(entry).setNewParentPath(path.parent().toString()));
     }
 
-    /** Replaces an entry, with an event that has the old and the new one. */
+    /** Replaces an entry and emits an event with both the old and new entry. */
     public void replace(EntryPath path, Entry old, Entry entry, Origin origin) {
         put(path, entry);
         announce(path, origin, EventNotification.newBuilder()
@@ -95,23 +95,23 @@ public final class StoreTransaction {
         pending.set(path, Optional.of(entry));
     }
 
-    /** Removes an entry, with an event. */
+    /** Removes an entry and emits an event. */
     public void delete(EntryPath path, Entry old, boolean deletesData, Origin origin) {
         deleteQuietly(path);
         announce(path, origin, EventNotification.newBuilder().setOldEntry(old).setDeleteChunks(deletesData));
     }
 
-    /** Removes an entry without an event. */
+    /** Removes an entry without emitting an event. */
     public void deleteQuietly(EntryPath path) {
         changes.add(new StoreChange.Delete(path));
         pending.set(path, Optional.empty());
     }
 
     /**
-     * Moves an entry with everything below it, with an event for the entry itself. Must be the last change of its
+     * Moves an entry with everything below it, and emits an event for the entry itself. Must be the last change in its
      * transaction.
      *
-     * @param moved the entry as it is at its new path
+     * @param moved the entry at its new path
      */
     public void move(EntryPath from, EntryPath to, Entry entry, Entry moved, Origin origin) {
         changes.add(new StoreChange.Move(from, to));
@@ -119,7 +119,7 @@ public final class StoreTransaction {
         announceMove(from, to, entry, moved, origin);
     }
 
-    /** Adds the event for an entry that was moved with a parent directory. */
+    /** Adds the event for an entry that was moved along with an ancestor directory. */
     public void announceMove(EntryPath from, EntryPath to, Entry entry, Origin origin) {
         announceMove(from, to, entry, entry, origin);
     }
@@ -132,44 +132,48 @@ public final class StoreTransaction {
     }
 
     /**
-     * Records that the events for the contents of a moved directory are still to be created. The record has the number
-     * of the move's event.
+     * Records that the events for a moved directory's contents are still pending. The record is numbered after the
+     * move's event.
      */
     public void announceLater(DirectoryMove contents) {
         move = Optional.of(contents);
     }
 
-    /** Removes such a record, because the last events for the contents are in this transaction. */
+    /** Removes a pending-move record, because this transaction contains the last events for the contents. */
     public void announced(long number) {
         announcedMove = OptionalLong.of(number);
         changes.add(new StoreChange.Remove(Journal.MOVES, number, number));
     }
 
-    /** Records paths that had these chunks before the file was renamed. */
+    /** Records the paths that held these chunks before the file was renamed. */
     public void addRenamed(List<FileChunk> chunks, List<String> paths) {
         renamedChunks = chunks;
         renamedPaths = paths;
     }
 
-    /** Gives the change of a path the version that it has at another filer, instead of a new one. */
+    /** Assigns a path's change the version it has on another filer, instead of a new one. */
     public void replicate(EntryPath path, EntryVersion version) {
         replicated = Optional.of(new Replicated(path, version));
         winOver(version);
     }
 
-    /** Makes the changes of this transaction later than a version, also if the clock of the other filer that gave it is ahead. */
+    /**
+     * Orders this transaction's changes after the given version, even if the clock of the filer that assigned it is
+     * ahead.
+     */
     public void winOver(EntryVersion version) {
         afterNanos = version.nanos();
     }
 
     /**
-     * Marks a change that every filer makes by itself, such as the end of an expired file. So it never replaces a change of another filer.
+     * Marks a change that every filer makes independently, such as removing an expired file, so that it never
+     * supersedes another filer's change.
      */
     public void keepVersion(EntryPath path) {
         unversioned.add(path);
     }
 
-    /** Writes the value of a key; an empty one removes the key. */
+    /** Sets the value of a key. An empty value removes the key. */
     public void putValue(ByteString key, ByteString value) {
         changes.add(new StoreChange.PutValue(key, value));
         pending.set(key, value);
@@ -181,23 +185,23 @@ public final class StoreTransaction {
     }
 
     /**
-     * Schedules the deletion of data after the commit.
+     * Schedules data for deletion after the commit.
      *
-     * @param path the entry that had the data; a newer state of it may have it, too
-     * @param chunks that are no longer used
-     * @param kept chunks to keep even if a deleted manifest lists them, and manifests whose chunks are to be kept
+     * @param path the entry that held the data; a newer state of it may still reference the data
+     * @param chunks the chunks that are no longer used
+     * @param kept chunks to keep even if a deleted manifest lists them, and manifests whose chunks must be kept
      */
     public void deleteData(EntryPath path, Collection<FileChunk> chunks, Collection<FileChunk> kept) {
         if (chunks.isEmpty()) return;
         unneeded.add(DataDeletion.newBuilder().setPath(path.toString()).addAllChunks(chunks).addAllKept(kept).build());
     }
 
-    /** Schedules the deletion of data that no entry had. */
+    /** Schedules the deletion of data that no entry ever referenced. */
     public void deleteData(Collection<FileChunk> chunks) {
         if (!chunks.isEmpty()) unneeded.add(DataDeletion.newBuilder().addAllChunks(chunks).build());
     }
 
-    /** Records that data is about to be stored under an id, for an entry that is written later. */
+    /** Records that data is about to be stored under an id, for an entry that will be written later. */
     void beginUpload(FileId id) {
         uploads.add(id);
     }
@@ -207,12 +211,12 @@ public final class StoreTransaction {
         unneeded.add(DataDeletion.newBuilder().setCollection(name).build());
     }
 
-    /** The number of changes so far. Large changes are committed in parts. */
+    /** Returns the number of changes so far, which is used to commit large changes in batches. */
     public int size() {
         return changes.size() + renamedPaths.size();
     }
 
-    /** Changes to the filer's own event files have no events, or each event would cause another one. */
+    /** Adds an event. Changes to the filer's own event files emit none, or each event would trigger another. */
     private void announce(EntryPath path, Origin origin, EventNotification.Builder event) {
         if (path.isBelow(EVENT_FILES) || path.equals(EVENT_FILES)) return;
         event.addAllSignatures(origin.signatures()).setIsFromOtherCluster(origin.fromOtherCluster());

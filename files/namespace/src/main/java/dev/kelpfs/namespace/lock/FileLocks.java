@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * POSIX locks on byte ranges and whole files, for programs on mounted clients. They are only in memory. Clients send keep-alives for their
- * sessions, and restore their locks after a restart of the filer, which grants no new locks until they had time to do so. The locks of a
- * session that times out are dropped. Safe for all threads. Source: docs/protocol/filer.md, File locks.
+ * POSIX byte-range and whole-file locks for applications on mount clients. The locks are held only in memory. Clients
+ * send session keep-alives and reclaim their locks after a filer restart; the filer grants no new locks during that
+ * grace period. The locks of an expired session are dropped. Thread-safe. Source: docs/protocol/filer.md, File locks.
  */
 public final class FileLocks {
     private static final int WRITE = 2;
@@ -24,10 +24,10 @@ public final class FileLocks {
 
     private final Ticker ticker;
     private final long startNanos;
-    /** Guarded by this, like the next. */
+    /** Locks by file. */
     @GuardedBy("this")
     private final Map<String, List<PosixLockRange>> files = new HashMap<>();
-    /** Time of the last keep-alive of each session. */
+    /** Time of each session's last keep-alive. */
     @GuardedBy("this")
     private final Map<Long, Long> sessions = new HashMap<>();
 
@@ -40,14 +40,14 @@ public final class FileLocks {
     public sealed interface Result {
         record Granted() implements Result {}
 
-        /** Another owner has a conflicting lock. */
+        /** Another owner holds a conflicting lock. */
         record Conflict(PosixLockRange with) implements Result {}
 
-        /** Unknown while locks are being restored; the client must retry. */
+        /** Undecided while locks are being reclaimed; the client must retry. */
         record Later() implements Result {}
     }
 
-    /** Tries to take a lock, without waiting. Replaces the owner's own locks on that range. */
+    /** Tries to acquire a lock without blocking. Replaces the owner's existing locks on that range. */
     public synchronized Result lock(String file, PosixLockRange wanted) {
         if (ticker.since(startNanos).compareTo(AFTER_START) < 0) return new Result.Later();
         Optional<PosixLockRange> conflict = conflict(file, wanted);
@@ -66,13 +66,13 @@ public final class FileLocks {
         if (locks.isEmpty()) files.remove(file);
     }
 
-    /** Finds a conflicting lock of another owner. */
+    /** Finds a conflicting lock held by another owner. */
     public synchronized Optional<PosixLockRange> conflict(String file, PosixLockRange wanted) {
         dropSilentSessions();
         return files.getOrDefault(file, List.of()).stream().filter(lock -> excludes(lock, wanted)).findFirst();
     }
 
-    /** Releases all locks of an owner on a file that are of the same kind as this one. */
+    /** Releases all of an owner's locks on a file that are of the same kind as the given one. */
     public synchronized void release(String file, PosixLockRange owner) {
         List<PosixLockRange> locks = files.get(file);
         if (locks == null) return;
@@ -80,14 +80,14 @@ public final class FileLocks {
         if (locks.isEmpty()) files.remove(file);
     }
 
-    /** Handles the keep-alive of a session. */
+    /** Handles a session keep-alive. */
     public synchronized void keepAlive(long session) {
         sessions.put(session, ticker.nanos());
-        // Also without requests for locks, because the number of sessions would grow otherwise.
+        // Expire sessions here too, or they would accumulate when there are no lock requests.
         dropSilentSessions();
     }
 
-    /** Restores the locks of a session on a file. Conflicting ones are ignored. */
+    /** Restores a session's locks on a file, ignoring any that conflict. */
     public synchronized void restore(String file, long session, List<PosixLockRange> held) {
         keepAlive(session);
         List<PosixLockRange> locks = files.computeIfAbsent(file, none -> new ArrayList<>());
@@ -112,7 +112,7 @@ public final class FileLocks {
         }
     }
 
-    /** Adds a lock, merged with adjacent equal ones of its owner. */
+    /** Adds a lock, merging it with the owner's adjacent locks of the same type. */
     private static void put(List<PosixLockRange> locks, PosixLockRange wanted) {
         cut(locks, wanted);
         PosixLockRange whole = wanted;
@@ -127,7 +127,7 @@ public final class FileLocks {
         locks.add(whole);
     }
 
-    /** Removes a range from the locks of its owner. */
+    /** Removes a range from its owner's locks. */
     private static void cut(List<PosixLockRange> locks, PosixLockRange range) {
         List<PosixLockRange> rest = new ArrayList<>();
         locks.removeIf(lock -> {
@@ -150,7 +150,7 @@ public final class FileLocks {
         return lock.getIsFlock() == other.getIsFlock() && lock.getSid() == other.getSid() && lock.getOwner() == other.getOwner();
     }
 
-    /** Both ends are inclusive and unsigned. */
+    /** Returns whether two ranges overlap. Both bounds are inclusive and unsigned. */
     private static boolean overlap(PosixLockRange one, PosixLockRange other) {
         return Long.compareUnsigned(one.getStart(), other.getEnd()) <= 0 && Long.compareUnsigned(other.getStart(), one.getEnd()) <= 0;
     }

@@ -21,15 +21,15 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
- * Distributed locks with a name and a lease. The owner renews the lease with a token that changes each time. Locks are
- * stored and survive a restart; so do the fencing numbers of the grants, which only increase. Safe for all threads.
+ * Named distributed locks with leases. The owner renews its lease with a token that changes on every renewal. Locks are
+ * persisted and survive a restart, as do the monotonically increasing fencing numbers of the grants. Thread-safe.
  * Source: docs/protocol/filer.md, Named locks.
  */
 public final class NamedLocks {
     private static final String KEY_PREFIX = "kelp.lock.";
     private static final ByteString GENERATION_KEY = ByteString.copyFromUtf8("kelp.lock-generation");
     private static final Duration MAX_LEASE = Duration.ofHours(24);
-    /** Number of grants between two removals of expired locks. */
+    /** Number of grants between sweeps of expired locks. */
     private static final int GRANTS_BETWEEN_SWEEPS = 1000;
     private static final Comparator<Lock> AGE = Comparator.comparingLong(Lock::getGeneration).thenComparingLong(Lock::getSeq);
 
@@ -37,7 +37,7 @@ public final class NamedLocks {
     private final ChangeLog log;
     private final InstantSource clock;
     private final RandomGenerator random;
-    /** Locks granted since the start. Guarded by this, like all fields below. */
+    /** Locks granted since startup. This and all following fields are guarded by {@code this}. */
     @GuardedBy("this")
     private final Map<String, Lock> granted = new HashMap<>();
     @GuardedBy("this")
@@ -53,7 +53,7 @@ public final class NamedLocks {
         this.generation = store.value(GENERATION_KEY).map(value -> Long.parseLong(value.toStringUtf8())).orElse(0L);
     }
 
-    /** A refused request. Contains the owner of the lock, if there is one. */
+    /** Thrown when a lock request is rejected. Carries the lock's current owner, if any. */
     public static final class RefusedException extends Exception {
         private static final long serialVersionUID = 1;
         private final String owner;
@@ -69,9 +69,9 @@ public final class NamedLocks {
     }
 
     /**
-     * Takes a lock, or renews its lease.
+     * Acquires a lock or renews its lease.
      *
-     * @param token token of the last grant; empty to take the lock
+     * @param token the token from the last grant, or empty to acquire the lock
      * @return the grant, with its new token
      */
     public synchronized Lock lock(String name, Duration time, String owner, String token) throws RefusedException, IOException {
@@ -108,9 +108,10 @@ public final class NamedLocks {
     }
 
     /**
-     * Takes over locks that another filer granted, with their tokens: their owners can renew them here, and nobody else
-     * gets them before they expire. Of two grants of a name, the one with the higher generation counts, then the one that
-     * was renewed more often. Later generations of this filer are higher than all that it took over.
+     * Takes over locks granted by another filer, along with their tokens, so that their owners can renew them here and
+     * no other client can acquire them before they expire. Between two grants of the same name, the higher generation
+     * wins, then the higher renewal count. Generations that this filer issues later are higher than all it has taken
+     * over.
      */
     public synchronized void takeOver(Collection<Lock> locks) throws IOException {
         long now = nowNanos();
@@ -125,7 +126,7 @@ public final class NamedLocks {
         if (!newer.isEmpty()) store(List.copyOf(newer.values()));
     }
 
-    /** Releases a lock that was released at the filer that granted it, unless it was granted again since. */
+    /** Releases a lock that was released on the granting filer, unless it has been granted again since. */
     public synchronized void released(Lock lock) throws IOException {
         Optional<Lock> held = find(lock.getName());
         if (held.isPresent() && AGE.compare(lock, held.get()) >= 0) remove(lock.getName());
@@ -146,7 +147,7 @@ public final class NamedLocks {
         granted.remove(name);
     }
 
-    /** The current owner of a lock. */
+    /** Returns the current owner of a lock. */
     public synchronized Optional<String> owner(String name) throws IOException {
         return find(name).map(Lock::getOwner);
     }

@@ -1,7 +1,7 @@
 /**
- * Locks of clients: named ones ({@link dev.kelpfs.namespace.lock.NamedLocks}), which survive a restart, and locks on ranges
- * of files ({@link dev.kelpfs.namespace.lock.FileLocks}), which mounted clients restore after a restart. Locks only avoid
- * conflicts; consistency is enforced by write conditions.
+ * Client locks: named locks ({@link dev.kelpfs.namespace.lock.NamedLocks}), which survive a restart, and file range
+ * locks ({@link dev.kelpfs.namespace.lock.FileLocks}), which mount clients reclaim after a restart. Locks are advisory
+ * and only avoid conflicts; consistency is enforced by write conditions.
  */
 @NullMarked
 package dev.kelpfs.namespace.lock;

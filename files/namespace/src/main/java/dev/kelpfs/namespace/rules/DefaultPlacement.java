@@ -4,23 +4,24 @@ import dev.kelpfs.wire.filer.FilerConf.PathConf;
 import java.util.Optional;
 
 /**
- * Placement of data if neither the request nor a path rule sets it. Empty strings leave the choice to the master.
+ * The data placement used when neither the request nor a path rule specifies one. Empty strings leave the choice to the
+ * master.
  *
- * @param diskType such as {@code ssd}
+ * @param diskType for example {@code ssd}
  */
 public record DefaultPlacement(String collection, String replication, String diskType, String dataCenter, String rack) {
     public static final DefaultPlacement NONE = new DefaultPlacement("", "", "", "", "");
 
     /**
-     * The collection of a file: that of its bucket, else the requested one, else that of the rule, else the default.
+     * Returns a file's collection, in order of precedence: its bucket's, the requested one, the rule's, the default.
      *
-     * @param requested empty if the request has none
+     * @param requested empty if the request specifies none
      */
     public String collection(String requested, PathConf rule, Optional<String> bucket) {
         return first(bucket.orElse(""), requested, rule.getCollection(), collection);
     }
 
-    /** The first string that is not empty; empty if all are. */
+    /** Returns the first non-empty string, or an empty string if there is none. */
     public static String first(String... choices) {
         for (String choice : choices) {
             if (!choice.isEmpty()) return choice;

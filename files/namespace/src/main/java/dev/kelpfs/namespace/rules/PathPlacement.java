@@ -12,26 +12,31 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Computes the placement of a file's data. Pure.
+ * Computes the placement of a file's data. Free of side effects.
  *
  * @param buckets returns the bucket of a path
- * @param usual placement without rules
+ * @param defaults the placement used when no rule applies
  */
 public record PathPlacement(Supplier<PathRules> rules, Function<EntryPath, Optional<String>> buckets, DefaultPlacement usual) {
-    /** The merged rule of a path. */
+    /** Returns the merged rule for a path. */
     public PathConf rule(EntryPath path) {
         return rules.get().at(path);
     }
 
-    /** The placement of new data. @param ttl of the file that will have it */
+    /**
+     * Returns the placement for new data.
+     *
+     * @param ttl the TTL of the file that will hold the data
+     */
     public Placement of(EntryPath path, Ttl ttl) {
         return of(path, ttl, Place.ANY);
     }
 
     /**
-     * The same for a writer with wishes. They come before the rules, but the data of a bucket is always in its collection.
+     * Returns the placement for a writer with preferences. These take precedence over the rules, but a bucket's data
+     * always goes in its collection.
      *
-     * @throws IllegalArgumentException if there can be no such place
+     * @throws IllegalArgumentException if the placement is invalid
      */
     public Placement of(EntryPath path, Ttl ttl, Place wanted) {
         PathConf rule = rule(path);

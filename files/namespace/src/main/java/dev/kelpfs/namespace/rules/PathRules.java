@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The settings of all paths. Immutable; every method is pure. A rule applies to every path that starts with its prefix,
- * as text; all matching rules are merged, and longer prefixes override shorter ones. Source: docs/protocol/filer.md,
- * Path rules.
+ * The per-path settings. Immutable. A rule applies to every path that starts with its prefix, compared as text. All
+ * matching rules are merged, with longer prefixes overriding shorter ones. Source: docs/protocol/filer.md, Path rules.
  */
 public final class PathRules {
     /** The file that holds the rules. */
@@ -24,7 +23,10 @@ public final class PathRules {
     private final List<PathConf> shortestFirst;
     private final boolean isKnown;
 
-    /** For a file with rules that cannot be read or understood: some of them may forbid what would be written. */
+    /**
+     * Returns rules that make everything read-only, for use when the rules file cannot be read or parsed, since its
+     * rules might forbid a write.
+     */
     public static PathRules readOnly() {
         return new PathRules(List.of(PathConf.newBuilder().setLocationPrefix("/").setReadOnly(true).build()), false);
     }
@@ -34,12 +36,16 @@ public final class PathRules {
         this.shortestFirst = rules.stream().sorted(Comparator.comparingInt((PathConf rule) -> rule.getLocationPrefix().length())).toList();
     }
 
-    /** @throws InvalidProtocolBufferException if this is not valid JSON of rules, or has an unknown key */
+    /**
+     * Parses the rules file.
+     *
+     * @throws InvalidProtocolBufferException if it is not valid rules JSON or has an unknown key
+     */
     public static PathRules parse(String json) throws InvalidProtocolBufferException {
         if (json.isBlank()) return NONE;
         FilerConf.Builder rules = FilerConf.newBuilder();
         JsonFormat.parser().merge(json, rules);
-        // Files of version 0 could not distinguish {@code false} from a missing value.
+        // Version 0 files could not distinguish {@code false} from a missing value.
         if (rules.getVersion() == 0) {
             rules.getLocationsBuilderList().forEach(rule -> {
                 if (!rule.getWorm()) rule.clearWorm();
@@ -48,16 +54,23 @@ public final class PathRules {
         return new PathRules(rules.getLocationsList(), true);
     }
 
-    /** What is read-only, and why if no rule says so; for messages. @param rule that of the path */
+    /**
+     * Describes what is read-only for use in messages, including the reason if no rule is the cause.
+     *
+     * @param rule the path's rule
+     */
     public String whatIsReadOnly(PathConf rule) {
         return isKnown ? rule.getLocationPrefix()
                 : "all paths, because the rules in " + FILE + " cannot be read; see the filer log for details";
     }
 
-    /** The merged rule of a path. Its prefix is that of the longest matching rule. The file with the rules can always be replaced. */
+    /**
+     * Returns the merged rule for a path, with the prefix of the longest matching rule. The rules file itself can
+     * always be replaced.
+     */
     public PathConf at(EntryPath path) {
         PathConf merged = at(path.toString());
-        // Or nobody could take a rule back, and with a time to live all rules would end.
+        // Otherwise a rule could never be revoked, and a TTL would expire all the rules.
         return path.equals(FILE) ? merged.toBuilder().clearReadOnly().clearWorm().clearTtl().clearMaxFileNameLength().build() : merged;
     }
 
@@ -69,7 +82,7 @@ public final class PathRules {
         return merged;
     }
 
-    /** Whether files can have another time to live at one path, or below it, than at the other. */
+    /** Returns whether files at or below one path can have a different TTL than at the other. */
     public boolean mayDiffer(EntryPath one, EntryPath other) {
         if (shortestFirst.stream().allMatch(rule -> rule.getTtl().isEmpty())) return false;
         boolean isBelow = shortestFirst.stream().anyMatch(rule -> !rule.getTtl().isEmpty()
@@ -77,14 +90,14 @@ public final class PathRules {
         return isBelow || !at(one).getTtl().equals(at(other).getTtl());
     }
 
-    /** Whether a rule stores data in this collection. */
+    /** Returns whether any rule stores data in this collection. */
     public boolean hasCollection(String name) {
         return shortestFirst.stream().anyMatch(rule -> rule.getCollection().equals(name));
     }
 
     /**
-     * The longer prefix overrides the shorter one, except that it cannot switch off read-only, sync, or the protection of chunks from
-     * deletion.
+     * Merges two rules. The longer prefix wins, except that it cannot turn off read-only, sync, or chunk deletion
+     * protection.
      */
     private static PathConf merge(PathConf wide, PathConf narrow) {
         return wide.toBuilder().mergeFrom(narrow)
@@ -94,14 +107,14 @@ public final class PathRules {
                 .build();
     }
 
-    /** Whether an entry is write-once (WORM) and its retention has not ended, so that it must not be changed now. */
+    /** Returns whether an entry is write-once (WORM) and still under retention, and so must not be modified now. */
     public boolean isWriteOnce(EntryPath path, Entry entry, long nowSeconds) {
         return entry.getWormEnforcedAtTsNs() != 0 && !shortestFirst.isEmpty() && isWriteOnce(at(path), entry, nowSeconds);
     }
 
     /**
-     * Whether some rule makes a protected file write-once, wherever it holds. For files with several names: nobody knows the paths of all,
-     * and each rule can be that of one of them.
+     * Returns whether any rule, regardless of its path, makes a protected file write-once. Used for hard-linked files,
+     * whose full set of paths is unknown, so any rule might apply.
      */
     public boolean isWriteOnceAnywhere(Entry entry, long nowSeconds) {
         return entry.getWormEnforcedAtTsNs() != 0
@@ -115,22 +128,28 @@ public final class PathRules {
         return rule.getWorm() && !isFresh && (seconds == 0 || begin + seconds > nowSeconds);
     }
 
-    /** The file as it is write-once from then on, without a grace period. */
+    /** Returns the file marked write-once from the given time, without a grace period. */
     public static Entry protectedSince(Entry file, long epochSeconds) {
         return file.toBuilder().setWormEnforcedAtTsNs(epochSeconds * EpochNanos.PER_SECOND).build();
     }
 
-    /** The time of the last change of a file, in nanoseconds since 1970. */
+    /** Returns a file's modification time in nanoseconds since the epoch. */
     public static long modifiedNanos(Entry file) {
         return EpochNanos.of(file.getAttributes().getMtime(), file.getAttributes().getMtimeNs());
     }
 
-    /** Whether a rule makes files below this path write-once, so that each has to be checked before they are moved or deleted. */
+    /**
+     * Returns whether a rule makes files below this path write-once, so that each must be checked before a move or
+     * delete.
+     */
     public boolean mayProtectBelow(EntryPath path) {
         return isAnyBelow(path, PathConf::getWorm);
     }
 
-    /** Whether a rule may refuse files that come below this path with their directory, so that each has to be checked. */
+    /**
+     * Returns whether a rule may reject files that are moved below this path with their directory, so that each must be
+     * checked.
+     */
     public boolean mayRefuseBelow(EntryPath path) {
         return isAnyBelow(path, rule -> rule.getWorm() || rule.getReadOnly());
     }

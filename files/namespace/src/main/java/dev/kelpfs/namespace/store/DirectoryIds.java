@@ -15,18 +15,18 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * Finds the id of a directory by its path, one name at a time, with a cache. Reads by any thread, changes
- * ({@link #draft}, {@link #forget}) by one at a time.
+ * Resolves a directory path to its id, one component at a time, with a cache. Any thread may read; changes
+ * ({@link #draft}, {@link #remove}) must be serialized.
  */
 final class DirectoryIds {
     static final long NONE = 0;
     private static final long ROOT = 1;
     private static final long FIRST_FREE = 2;
-    /** About 150 bytes each. */
+    /** Each cached id takes about 150 bytes. */
     private static final int MAX_CACHED = 100_000;
     private static final byte[] NEXT_ID = key(0, "");
 
-    /** A name in a directory: the key of a directory or an entry. */
+    /** A name within a directory, which is the key of a directory or entry. */
     record Row(long parent, String name) {
         byte[] key() {
             return DirectoryIds.key(parent, name);
@@ -45,18 +45,18 @@ final class DirectoryIds {
         this.nextId = next == null ? FIRST_FREE : ByteBuffer.wrap(next).getLong();
     }
 
-    /** The key of a name in a directory: 8 bytes, then the name. */
+    /** Returns the key for a name in a directory: the 8-byte directory id followed by the name. */
     static byte[] key(long directory, String name) {
         byte[] bytes = name.getBytes(UTF_8);
         return ByteBuffer.allocate(Long.BYTES + bytes.length).putLong(directory).put(bytes).array();
     }
 
-    /** @return {@link #NONE} if the directory never had entries */
+    /** Returns a directory's id, or {@link #NONE} if it never had entries. */
     long find(EntryPath directory) throws RocksDBException {
         return walk(directory, this::find);
     }
 
-    /** The same from the cache alone. @return {@link #NONE} also if the id is not in it */
+    /** Returns a directory's id from the cache only, or {@link #NONE} if it is not cached. */
     long findNow(EntryPath directory) throws RocksDBException {
         return walk(directory, row -> {
             Long known = remembered.getIfPresent(row);
@@ -71,7 +71,7 @@ final class DirectoryIds {
         remembered.asMap().remove(row);
     }
 
-    /** Collects the changes of one batch. */
+    /** Starts collecting the changes for one batch. */
     Draft draft(WriteBatch batch) {
         return new Draft(batch);
     }
@@ -95,8 +95,8 @@ final class DirectoryIds {
     private long find(Row row) throws RocksDBException {
         Long known = remembered.getIfPresent(row);
         if (known != null) return known;
-        // Loaded under the lock of the cache key, so that a concurrent change, which invalidates the key after its
-        // write, cannot leave an old id in the cache.
+        // Load under the cache key's lock, so that a concurrent change, which invalidates the key after its write,
+        // cannot leave a stale id in the cache.
         RocksDBException[] failure = new RocksDBException[1];
         Long loaded = remembered.asMap().computeIfAbsent(row, missing -> {
             try {
@@ -111,7 +111,7 @@ final class DirectoryIds {
         return loaded == null ? NONE : loaded;
     }
 
-    /** The changes of one batch to directory ids. Visible to others after {@link #written}. */
+    /** One batch's changes to directory ids. Visible to other threads after {@link #written}. */
     final class Draft {
         private final WriteBatch batch;
         private final Map<Row, Long> changed = new HashMap<>();
@@ -124,7 +124,7 @@ final class DirectoryIds {
             return walk(directory, this::find);
         }
 
-        /** Returns the id of the directory; creates one if it has none. */
+        /** Returns the directory's id, allocating one if necessary. */
         long make(EntryPath directory) throws RocksDBException {
             return walk(directory, row -> {
                 long id = find(row);
@@ -132,7 +132,7 @@ final class DirectoryIds {
             });
         }
 
-        /** Moves the id of a directory to its new name, and with it all its contents. */
+        /** Moves a directory's id to its new name, which moves all its contents. */
         void move(EntryPath from, EntryPath to) throws RocksDBException {
             Row old = new Row(find(from.parent()), from.name());
             long id = find(old);
@@ -142,7 +142,7 @@ final class DirectoryIds {
             put(new Row(make(to.parent()), to.name()), id);
         }
 
-        /** Must be called after the batch was written. */
+        /** Must be called after the batch is written. */
         void written() {
             changed.forEach((row, id) -> {
                 if (id == NONE) remembered.asMap().remove(row);

@@ -10,44 +10,44 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Entries that were read lately, and names that were not found. Rows that are being written are not served from here until the write has
- * ended, so a reader never gets an older state than another one before. Safe for all threads, apart from writes, of which there is one at
- * a time.
+ * Caches recently read entries and negative lookups. Rows being written are not served from the cache until the write
+ * finishes, so a reader never sees an older state than an earlier reader did. Thread-safe, except that writes must be
+ * serialized.
  */
 final class EntryCache {
     private static final long MAX_BYTES = 32 << 20;
-    /** Larger entries, with very many chunks, would displace too many others. */
+    /** Larger entries, which have very many chunks, would evict too many others. */
     private static final int MAX_ENTRY_BYTES = 16 << 10;
-    /** Estimated size of a small entry in memory, with its key; each stored byte takes about four more. */
+    /** Estimated in-memory size of a small entry and its key. Each serialized byte adds about four more. */
     private static final int BYTES_PER_ENTRY = 600;
-    /** Stands for the state of a row that must be read. */
+    /** Sentinel for a row whose state must be read from the store. */
     static final Entry UNKNOWN = Entry.newBuilder().setName("unknown").build();
-    /** Stands for a row that is being written. Compared by identity, as the next one. */
+    /** Sentinel for a row that is being written. Compared by identity, like the next one. */
     private static final Entry CHANGING = Entry.newBuilder().setName("changing").build();
-    /** Stands for a row that does not exist. */
+    /** Sentinel for a row that does not exist. */
     private static final Entry ABSENT = Entry.newBuilder().setName("absent").build();
 
-    /** What has weight 0 is never evicted. */
+    /** Entries with weight 0 are never evicted. */
     private final Cache<DirectoryIds.Row, Entry> entries = Caffeine.newBuilder()
             .maximumWeight(MAX_BYTES)
             .weigher((DirectoryIds.Row row, Entry entry) -> isChanging(entry) ? 0 : BYTES_PER_ENTRY + 4 * entry.getSerializedSize())
             .executor(Runnable::run)
             .build();
 
-    /** @return null if there is no such entry, or it is not known here */
+    /** Returns the cached entry, or null if it does not exist or is not cached. */
     @Nullable Entry findNow(DirectoryIds.Row row) {
         Entry known = entries.getIfPresent(row);
         return known == null || isChanging(known) ? null : orNull(known);
     }
 
-    /** Reads a row of the store. */
+    /** Reads a row from the store. */
     @FunctionalInterface
     interface Reader {
-        /** @return null if there is no such row */
+        /** Returns the row's entry, or null if it does not exist. */
         @Nullable Entry read(DirectoryIds.Row row) throws IOException;
     }
 
-    /** @return null if there is no such entry */
+    /** Returns an entry, loading it if necessary, or null if it does not exist. */
     @Nullable Entry find(DirectoryIds.Row row, Reader store) throws IOException {
         Entry known = entries.getIfPresent(row);
         if (known != null) return isChanging(known) ? store.read(row) : orNull(known);
@@ -59,7 +59,7 @@ final class EntryCache {
     }
 
     private @Nullable Entry load(DirectoryIds.Row row, Reader store) throws IOException {
-        // Loaded under the lock of the key, so that a write, which needs it too, cannot leave an old entry here.
+        // Load under the key's lock, which writes also take, so that a stale entry cannot be left in the cache.
         Entry[] loaded = new Entry[1];
         Entry cached = entries.asMap().computeIfAbsent(row, missing -> {
             try {
@@ -78,7 +78,11 @@ final class EntryCache {
         for (DirectoryIds.Row row : rows) entries.put(row, CHANGING);
     }
 
-    /** @param rows with what they are now; {@link #UNKNOWN} if that must be read */
+    /**
+     * Finishes a write.
+     *
+     * @param rows the rows with their new state, or {@link #UNKNOWN} if it must be read
+     */
     void endWrite(Map<DirectoryIds.Row, Entry> rows) {
         rows.forEach((row, now) -> {
             if (now == UNKNOWN || now.getSerializedSize() > MAX_ENTRY_BYTES) entries.asMap().remove(row);

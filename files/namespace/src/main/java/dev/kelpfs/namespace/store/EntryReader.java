@@ -10,26 +10,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Reads entries and values. Every method throws {@link IOException} if the store failed or holds damaged data. */
+/** Reads entries and values. Every method throws {@link IOException} if the store fails or contains corrupt data. */
 public interface EntryReader {
     /** Finds an entry. */
     Optional<Entry> find(EntryPath path) throws IOException;
 
     /**
-     * Finds entries that are needed soon, if the store is one that takes long for each call, with as few calls as possible.
+     * Prefetches entries in as few calls as possible, if the store has high per-call latency.
      *
-     * @return what was read, or nothing
+     * @return the entries that were read, possibly none
      */
     default Map<EntryPath, Optional<Entry>> readAhead(List<EntryPath> paths) throws IOException {
         return Map.of();
     }
 
     /**
-     * Lists the direct children of a directory, ordered by the bytes of their names, until the visitor returns false.
-     * Memory does not grow with their number. A missing directory has no entries.
+     * Lists the direct children of a directory in byte order of their names, until the visitor returns false. Memory
+     * use does not grow with their number. A missing directory has no entries.
      */
     void list(EntryPath directory, NameRange names, Predicate<Entry> visitor) throws IOException;
 
-    /** The value of a key. */
+    /** Returns the value of a key. */
     Optional<ByteString> value(ByteString key) throws IOException;
 }

@@ -2,12 +2,12 @@ package dev.kelpfs.namespace.store;
 
 /** The sequences of numbered records in a store. */
 public enum Journal {
-    /** Events, numbered by time: {@link dev.kelpfs.wire.filer.SubscribeMetadataResponse}. */
+    /** Events, numbered by timestamp: {@link dev.kelpfs.wire.filer.SubscribeMetadataResponse}. */
     EVENTS,
-    /** Unused data that must be deleted: {@link dev.kelpfs.wire.kelp.DataDeletion}. */
+    /** Unreferenced data awaiting deletion: {@link dev.kelpfs.wire.kelp.DataDeletion}. */
     DELETIONS,
     /** Renamed directories whose contents still need events: {@link dev.kelpfs.wire.kelp.DirectoryMove}. */
     MOVES,
-    /** Chunks whose data may be stored, but that no entry has yet: {@link dev.kelpfs.wire.kelp.DataDeletion}. */
+    /** Chunks whose data may be stored but that no entry references yet: {@link dev.kelpfs.wire.kelp.DataDeletion}. */
     UPLOADS
 }

@@ -3,8 +3,8 @@ package dev.kelpfs.namespace.store;
 import com.google.protobuf.ByteString;
 
 /**
- * One record of a journal.
+ * A journal record.
  *
- * @param number positive; its place in the journal
+ * @param number its position in the journal; always positive
  */
 public record JournalRecord(long number, ByteString bytes) {}

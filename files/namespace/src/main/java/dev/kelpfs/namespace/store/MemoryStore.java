@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Entries in maps under one lock, for as long as the process runs. For filers inside tests, which have nothing to keep, and must not wait
- * for a database to start. Keeps entries by path, as external stores do.
+ * An in-memory store backed by maps under a single lock. Intended for filers in tests, which need no persistence and
+ * should not wait for a database to start. Keys entries by path, like the external stores.
  */
 public class MemoryStore implements EntryStore {
     private static final Comparator<String> BY_BYTES = (one, other) ->
@@ -36,12 +36,16 @@ public class MemoryStore implements EntryStore {
         for (Journal journal : Journal.values()) journals.put(journal, new TreeMap<>());
     }
 
-    /** Another store with the same content. */
+    /** Returns a new store with the same content. */
     public MemoryStore copy() {
         return copyTo(new MemoryStore());
     }
 
-    /** @param copy without content; returned with that of this store */
+    /**
+     * Copies this store's content into another.
+     *
+     * @param copy an empty store, which is filled and returned
+     */
     public synchronized <T extends MemoryStore> T copyTo(T copy) {
         MemoryStore target = copy;
         directories.forEach((path, children) -> target.directories.put(path, new TreeMap<>(children)));
@@ -55,7 +59,7 @@ public class MemoryStore implements EntryStore {
         return Optional.ofNullable(children(path.parent()).get(path.name()));
     }
 
-    /** Never waits for more than another call. */
+    /** Looks up an entry, blocking for at most one other call. */
     @Override
     public Optional<Entry> findNow(EntryPath path) {
         return find(path);
@@ -132,7 +136,7 @@ public class MemoryStore implements EntryStore {
         return directories.computeIfAbsent(directory, missing -> new TreeMap<>(BY_BYTES));
     }
 
-    /** As for databases in memory. */
+    /** Returns the same retention as in-memory databases. */
     @Override
     public Duration eventRetention() {
         return Duration.ofDays(1);

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * A view of a store that includes changes not written to it yet, such as those of an uncommitted transaction. Filled by one thread; after
- * that, any thread may read.
+ * A view of a store overlaid with changes not yet written to it, such as those of an uncommitted transaction. Populated
+ * by a single thread; after that, any thread may read.
  */
 public final class PendingEntries implements EntryReader {
     private final EntryReader store;
@@ -29,17 +29,25 @@ public final class PendingEntries implements EntryReader {
         this.store = store;
     }
 
-    /** @param entry that lies there from now on; empty if none does */
+    /**
+     * Records a pending entry change.
+     *
+     * @param entry the new entry at the path, or empty if it is removed
+     */
     public void set(EntryPath path, Optional<Entry> entry) {
         directories.computeIfAbsent(path.parent(), same -> new TreeMap<>(NameOrder.BY_BYTES)).put(path.name(), entry);
     }
 
-    /** @param value empty if the key has none from now on */
+    /**
+     * Records a pending value change.
+     *
+     * @param value empty if the key is removed
+     */
     public void set(ByteString key, ByteString value) {
         values.put(key, value);
     }
 
-    /** Reads entries that will be looked for. Nobody else may change them as long as this view is used. */
+    /** Prefetches entries that will be looked up. They must not be modified elsewhere while this view is in use. */
     public void prepare(List<EntryPath> paths) throws IOException {
         readAhead.putAll(store.readAhead(paths));
     }
@@ -70,7 +78,7 @@ public final class PendingEntries implements EntryReader {
         merge.upTo(Optional.empty());
     }
 
-    /** Merges the entries of the store with the changed ones, in order. */
+    /** Merges the store's entries with the changed ones, in order. */
     private static final class Merge implements Predicate<Entry> {
         private final Iterator<Map.Entry<String, Optional<Entry>>> changed;
         private final String prefix;
@@ -98,7 +106,7 @@ public final class PendingEntries implements EntryReader {
         }
 
         /**
-         * Visits the changed entries up to and including this name, or all.
+         * Visits the changed entries up to and including the given name, or all of them if it is absent.
          *
          * @return whether the name itself was changed
          */

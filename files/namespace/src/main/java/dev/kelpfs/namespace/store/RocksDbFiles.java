@@ -24,16 +24,16 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The open RocksDB database of one store. Its native memory is limited, independent of the number of entries. */
+/** The open RocksDB database of one store. Its native memory is bounded regardless of the number of entries. */
 final class RocksDbFiles implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RocksDbFiles.class);
     private static final long CACHE_BYTES = 64L << 20;
-    /** Write buffer of all column families together. */
+    /** Total write buffer size across all column families. */
     private static final long WRITE_BUFFER_BYTES = 64L << 20;
     private static final long LOG_BYTES = 256L << 20;
     private static final int OPEN_FILES = 512;
     private static final double FILTER_BITS_PER_KEY = 10;
-    /** Share of a write buffer. */
+    /** Size of the memtable filter as a fraction of a write buffer. */
     private static final double MEMORY_FILTER_SHARE = 0.02;
 
     final Path directory;
@@ -42,7 +42,7 @@ final class RocksDbFiles implements AutoCloseable {
     final ColumnFamilyHandle entries;
     final ColumnFamilyHandle directories;
     private final List<ColumnFamilyHandle> families;
-    /** In the order in which they are closed. */
+    /** Native option handles, in the order they are closed. */
     private final List<AutoCloseable> settings;
 
     private RocksDbFiles(Path directory, RocksDB db, List<ColumnFamilyHandle> families, List<AutoCloseable> settings) {
@@ -62,7 +62,7 @@ final class RocksDbFiles implements AutoCloseable {
         ColumnFamilyOptions family = new ColumnFamilyOptions()
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setLevelCompactionDynamicLevelBytes(true)
-                // A filter for what was not written to the files yet: each new name is looked up first, in vain.
+                // Add a memtable bloom filter, because every new name is first looked up and not found.
                 .setMemtablePrefixBloomSizeRatio(MEMORY_FILTER_SHARE)
                 .setMemtableWholeKeyFiltering(true)
                 .setTableFormatConfig(new BlockBasedTableConfig()
@@ -97,9 +97,9 @@ final class RocksDbFiles implements AutoCloseable {
     }
 
     /**
-     * Loads the native library. An installation has it as a file; a program that embeds Kelp has it in a jar, from which it is
-     * extracted into the directory of the store. By default, RocksDB would write 17 MB to the temporary directory, which remain
-     * there if the process is killed.
+     * Loads the native library. An installation ships it as a file; an application that embeds Kelp has it in a jar,
+     * from which it is extracted into the store directory. By default, RocksDB would write 17 MB to the temporary
+     * directory and leave it there if the process is killed.
      */
     private static void loadLibrary(Path directory) {
         if (directory.toFile().isDirectory()) {
@@ -120,7 +120,7 @@ final class RocksDbFiles implements AutoCloseable {
         return families.get(families.size() - Journal.values().length + journal.ordinal());
     }
 
-    /** {@link #db} must not be used after this. */
+    /** Closes the database. {@link #db} must not be used afterwards. */
     @Override
     public void close() {
         close(families);

@@ -32,8 +32,8 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * The embedded store of the filer: RocksDB in one directory. Entries are keyed by the id of their directory, so that
- * renaming a directory with any number of files below it moves two rows.
+ * The filer's embedded store: a RocksDB database in one directory. Entries are keyed by their directory's id, so
+ * renaming a directory moves only two rows regardless of how many files are below it.
  *
  * <pre>
  * column family   key                                    value
@@ -43,8 +43,7 @@ import org.rocksdb.WriteOptions;
  * default         key of the value                       the value
  * events …        number u64                             the record; one family for each journal
  * </pre>
- *
- * Numbers are big-endian; the id of the root is 1.
+ * Numbers are big-endian; the root has id 1.
  */
 public final class RocksDbStore implements EntryStore {
     private static final long CLOSE_POLL_NANOS = 100_000;
@@ -53,9 +52,9 @@ public final class RocksDbStore implements EntryStore {
     private final DirectoryIds ids;
     private final EntryCache cache = new EntryCache();
     private final WriteOptions buffered = new WriteOptions();
-    /** Write-locked while a directory is moved, so that no reader finds it at both paths. */
+    /** Write-locked while a directory is moved, so that no reader sees it at both paths. */
     private final StampedLock moves = new StampedLock();
-    /** Calls that use native memory now; {@link #close} waits for them. */
+    /** Number of calls currently using native memory. {@link #close} waits for them. */
     private final LongAdder calls = new LongAdder();
     private volatile boolean closed;
 
@@ -65,9 +64,9 @@ public final class RocksDbStore implements EntryStore {
     }
 
     /**
-     * Opens the store in a directory, which is created if it is missing; its parent must exist.
+     * Opens the store in a directory, creating the directory if necessary. Its parent must exist.
      *
-     * @throws IOException if another process uses it, or its files cannot be read
+     * @throws IOException if another process is using the store or its files cannot be read
      */
     public static RocksDbStore open(Path directory) throws IOException {
         try {
@@ -200,7 +199,11 @@ public final class RocksDbStore implements EntryStore {
         }
     }
 
-    /** @param rows receives the rows of the entries that change, with what they will be */
+    /**
+     * Adds one change to the batch.
+     *
+     * @param rows receives the changed entry rows with their new state
+     */
     private void write(StoreChange change, WriteBatch batch, DirectoryIds.Draft directories, Map<Row, Entry> rows)
             throws RocksDBException {
         switch (change) {
@@ -238,7 +241,7 @@ public final class RocksDbStore implements EntryStore {
         }
     }
 
-    /** Removes the id of an empty directory, in a separate write; an unused id after a crash does no harm. */
+    /** Removes an empty directory's id in a separate write. An unused id left by a crash is harmless. */
     private void forgetIfEmpty(EntryPath path) throws RocksDBException {
         long id = ids.find(path);
         if (id != DirectoryIds.NONE && isEmpty(files.entries, id) && isEmpty(files.directories, id)) ids.forget(path);
@@ -292,7 +295,7 @@ public final class RocksDbStore implements EntryStore {
         return Arrays.compareUnsigned(start, first) > 0 ? start : first;
     }
 
-    /** UTF-8 never has this last byte, so the key is after all names with the prefix. */
+    /** Returns a key that sorts after all names with the prefix, by appending a byte that never occurs in UTF-8. */
     private static byte[] end(long directory, String prefix) {
         byte[] key = DirectoryIds.key(directory, prefix);
         byte[] end = Arrays.copyOf(key, key.length + 1);
@@ -300,7 +303,7 @@ public final class RocksDbStore implements EntryStore {
         return end;
     }
 
-    /** Iterates over a snapshot of a range of rows. Close it. */
+    /** Iterates over a snapshot of a row range. Must be closed. */
     private final class Rows implements AutoCloseable {
         private final Slice end;
         private final ReadOptions options;

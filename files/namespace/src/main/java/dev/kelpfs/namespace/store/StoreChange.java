@@ -9,19 +9,19 @@ public sealed interface StoreChange {
     /** Creates or replaces an entry. */
     record Put(EntryPath path, Entry entry) implements StoreChange {}
 
-    /** Removes an entry if it exists. Entries below it are kept, so contents must be removed first. */
+    /** Removes an entry if it exists. Entries below it are kept, so the contents must be removed first. */
     record Delete(EntryPath path) implements StoreChange {}
 
     /**
-     * Moves an entry and everything below it. The new path must be free, and no earlier step of the same change may
-     * have written at the old one.
+     * Moves an entry and everything below it. The new path must be free, and no earlier step in the same change may
+     * have written to the old one.
      */
     record Move(EntryPath from, EntryPath to) implements StoreChange {}
 
-    /** Writes the value of a key; an empty value removes the key. */
+    /** Sets the value of a key. An empty value removes the key. */
     record PutValue(ByteString key, ByteString value) implements StoreChange {}
 
-    /** Creates or replaces a record of a journal. */
+    /** Creates or replaces a journal record. */
     record Append(Journal journal, long number, ByteString bytes) implements StoreChange {}
 
     /** Removes all records with numbers from {@code first} to {@code last}, inclusive. */

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Selects the events for a subscriber. An event is sent if its old or new path starts with one of the prefixes or is directly in one of the
- * directories, and if the subscriber does not have the change already. Pure. Source: docs/protocol/filer.md, Subscriptions.
+ * Selects the events for a subscriber. An event is sent if its old or new path starts with one of the prefixes or is
+ * directly in one of the directories, and the subscriber does not already have the change. Immutable. Source:
+ * docs/protocol/filer.md, Subscriptions.
  */
 final class EventFilter {
     private final String prefix;

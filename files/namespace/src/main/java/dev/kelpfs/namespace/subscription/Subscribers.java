@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The current subscribers of the change log. A subscriber with an id can have one stream: a new one with a higher epoch
- * replaces the old one, others are refused. Safe for all threads. Source: docs/protocol/filer.md, Subscriptions.
+ * The current change log subscribers. A subscriber with an id may have only one stream: a new stream with a higher
+ * epoch replaces the old one, and any other is rejected. Thread-safe. Source: docs/protocol/filer.md, Subscriptions.
  */
 public final class Subscribers {
-    /** Subscriptions to one filer and to all filers are independent. */
+    /** Identifies a subscriber. Local and cluster-wide subscriptions are independent. */
     private record Key(boolean isLocal, int clientId) {}
 
     /** The registration of one stream. */
@@ -31,7 +31,7 @@ public final class Subscribers {
             this.subscriber = subscriber;
         }
 
-        /** Whether a newer stream of the same subscriber has replaced this one. */
+        /** Returns whether a newer stream from the same subscriber has replaced this one. */
         public boolean isTaken() {
             return isTaken;
         }
@@ -44,13 +44,14 @@ public final class Subscribers {
         }
     }
 
-    /** Guarded by itself. */
     @GuardedBy("itself")
     private final Map<Key, Place> places = new HashMap<>();
 
     /**
-     * @param address of the subscriber
-     * @return empty if the subscriber has a stream with the same or a higher epoch
+     * Registers a stream.
+     *
+     * @param address the subscriber's address
+     * @return empty if the subscriber already has a stream with the same or a higher epoch
      */
     public Optional<Place> enter(SubscribeMetadataRequest request, boolean isLocal, String address, String filer, long nowNanos) {
         Key key = new Key(isLocal, request.getClientId());
@@ -70,7 +71,11 @@ public final class Subscribers {
         return Optional.of(place);
     }
 
-    /** Subscribers with an id, sorted. @param types empty for all */
+    /**
+     * Returns the subscribers that have an id, sorted.
+     *
+     * @param types the client types to include; empty for all
+     */
     public List<MetadataSubscriber> all(Collection<String> types) {
         synchronized (places) {
             return places.values().stream().map(place -> place.subscriber)
@@ -80,7 +85,7 @@ public final class Subscribers {
         }
     }
 
-    /** Returns the type of a client name, which has the form {@code type:address} or {@code type}. */
+    /** Extracts the type from a client name of the form {@code type:address} or {@code type}. */
     private static String type(String name) {
         int colon = name.indexOf(':');
         return colon < 0 ? name : name.substring(0, colon);

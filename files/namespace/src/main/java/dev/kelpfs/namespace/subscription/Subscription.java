@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Sends events to one subscriber, from the requested time on. Keeps a limited number of events in memory, also if the
- * subscriber is slow or far behind. Used by one thread. Source: docs/protocol/filer.md, Subscriptions.
+ * Streams events to one subscriber, starting at the requested time. Holds a bounded number of events in memory, even if
+ * the subscriber is slow or far behind. Not thread-safe. Source: docs/protocol/filer.md, Subscriptions.
  */
 public final class Subscription {
-    /** Sends messages to the subscriber; blocks while it is busy. */
+    /** Sends messages to the subscriber, blocking while it is busy. */
     @FunctionalInterface
     public interface Sender {
         void send(SubscribeMetadataResponse message) throws IOException;
@@ -27,12 +27,15 @@ public final class Subscription {
     private static final int EVENTS_IN_PAGE = 256;
     private static final int PAGE_BYTES = 2 << 20;
     /**
-     * After this number of skipped events, the subscriber gets the current position, so that it does not start again
-     * before them.
+     * After this many skipped events, the subscriber is sent the current position so that it does not resume before
+     * them.
      */
     private static final int UNWANTED_BEFORE_MARK = 1000;
     private static final Duration WAIT = Duration.ofSeconds(1);
-    /** Between looks at events that are all the subscriber's own: who makes many changes would be woken by each of them. */
+    /**
+     * Delay between polls while all events are the subscriber's own, so that a busy writer is not woken by each of its
+     * changes.
+     */
     private static final Duration BETWEEN_OWN = Duration.ofMillis(3);
     private static final Duration HEARTBEAT = Duration.ofSeconds(5);
     private static final long OLD_NANOS = Duration.ofMinutes(2).toNanos();
@@ -45,7 +48,7 @@ public final class Subscription {
     private long position;
     private int unwanted;
     private boolean isPageUnwanted;
-    /** When the subscriber got something last. */
+    /** When the last message was sent to the subscriber. */
     private long heardNanos;
 
     public Subscription(ChangeLog log, Ticker ticker, SubscribeMetadataRequest request, Sender sender) {
@@ -58,10 +61,10 @@ public final class Subscription {
     }
 
     /**
-     * Returns when all events up to the requested end were sent; without an end, when the subscription is over.
+     * Sends events until the requested end time or, if there is none, until the subscription ends.
      *
-     * @param isOver whether the subscription is over
-     * @throws IOException if the subscriber has disconnected or the log cannot be read
+     * @param isOver whether the subscription has ended
+     * @throws IOException if the subscriber disconnected or the log cannot be read
      */
     public void run(BooleanSupplier isOver) throws IOException {
         if (position != 0 && position < log.droppedUntilNanos()) {
@@ -70,11 +73,11 @@ public final class Subscription {
         }
         heardNanos = ticker.nanos() - HEARTBEAT.toNanos();
         while (!isOver.getAsBoolean()) {
-            // Checked before reading, so that no event before the end is missed.
+            // Check before reading, so that no event before the end is missed.
             boolean isEndPast = request.getUntilNs() != 0 && isPast(request.getUntilNs());
             boolean hasRead = sendPage();
             if (!hasRead && isEndPast) return;
-            // Also while there are only events that the subscriber does not want.
+            // Send heartbeats even while all events are being filtered out.
             if (request.getClientSupportsIdleHeartbeat() && ticker.nanos() - heardNanos >= HEARTBEAT.toNanos()) {
                 long passed = hasRead ? position : log.settledNanos();
                 sender.send(SubscribeMetadataResponse.newBuilder().setTsNs(passed).build());
@@ -84,12 +87,16 @@ public final class Subscription {
         }
     }
 
-    /** Whether no new event can have this time or an earlier one. */
+    /** Returns whether no future event can have this timestamp or an earlier one. */
     private boolean isPast(long nanos) {
         return log.latestNanos() > nanos || log.settledNanos() > nanos;
     }
 
-    /** @param hasRead whether there were events just now */
+    /**
+     * Waits for more events.
+     *
+     * @param hasRead whether the last read returned events
+     */
     private void await(boolean hasRead) throws IOException {
         try {
             if (!hasRead) log.awaitAfter(position, WAIT);
@@ -100,7 +107,11 @@ public final class Subscription {
         }
     }
 
-    /** @return whether there were events */
+    /**
+     * Sends the next page of events.
+     *
+     * @return whether any events were read
+     */
     private boolean sendPage() throws IOException {
         long before = position;
         List<SubscribeMetadataResponse> page = new ArrayList<>();
@@ -129,7 +140,7 @@ public final class Subscription {
         return position != before;
     }
 
-    /** Old events are sent in batches if the subscriber supports it. */
+    /** Sends a page. Old events are batched if the subscriber supports it. */
     private void send(List<SubscribeMetadataResponse> page) throws IOException {
         boolean isOld = page.getLast().getTsNs() < log.latestNanos() - OLD_NANOS;
         if (isOld && request.getClientSupportsBatching()) {

@@ -1,6 +1,6 @@
 /**
- * Subscriptions to the change log. {@link dev.kelpfs.namespace.subscription.Subscription} sends events to one subscriber
- * from its last position; {@link dev.kelpfs.namespace.subscription.Subscribers} has the current subscribers.
+ * Change log subscriptions. {@link dev.kelpfs.namespace.subscription.Subscription} streams events to one subscriber
+ * from its last position, and {@link dev.kelpfs.namespace.subscription.Subscribers} tracks the current subscribers.
  */
 @NullMarked
 package dev.kelpfs.namespace.subscription;

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class GroupCommitTest {
-    /** Refuses one name, as some databases do, and keeps the first writer until the others wait together. */
+    /** Rejects one name, as some databases do, and blocks the first writer until the others are queued as one group. */
     private static final class RefusingStore extends MemoryStore {
         final CountDownLatch othersWait = new CountDownLatch(1);
 
@@ -60,7 +60,7 @@ class GroupCommitTest {
         assertThat(told).containsExactly("first", "one", "two");
     }
 
-    /** Otherwise those who follow the latest events, which are in memory, would miss the change. */
+    /** Otherwise subscribers that tail the in-memory buffer of recent events would miss the change. */
     @Test
     void aChangeWhoseResponseWasLostIsReadLikeAllOthers() throws IOException {
         ChangeLog log = ChangeLog.open(new MemoryStore() {
@@ -88,7 +88,7 @@ class GroupCommitTest {
         return names;
     }
 
-    /** The clock was set back, and nothing is left in the log that is later. */
+    /** The clock was set back, and the log no longer contains any later event. */
     @Test
     void timesAreLaterThanThoseOfDroppedEvents() throws IOException {
         MemoryStore store = new MemoryStore();
@@ -99,7 +99,7 @@ class GroupCommitTest {
         assertThat(log.settledNanos()).isGreaterThan(log.droppedUntilNanos());
     }
 
-    /** Each of them is woken when its group is written, or to write the next one. */
+    /** Each writer is woken either when its group is written or to write the next group. */
     @Test
     void nobodyWaitsForever() throws Exception {
         int writers = 32;

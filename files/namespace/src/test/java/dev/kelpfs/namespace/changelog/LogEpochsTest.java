@@ -12,10 +12,13 @@ import org.junit.jupiter.api.Test;
 class LogEpochsTest {
     private static final int MORE_THAN_ARE_KEPT = 1002;
 
-    /** Each start gets a number from it. */
+    /** Generates the id of each start. */
     private final Random random = new Random(1);
 
-    /** What another filer has of a start that nobody remembers may have been lost since. It has to get everything that came later. */
+    /**
+     * Changes that another filer received during an epoch that is no longer retained may have been lost since. That
+     * filer must be sent everything that came later.
+     */
     @Test
     void aPositionFromBeforeAllKnownStartsIsAsOldAsThese() throws IOException {
         MemoryStore store = new MemoryStore();

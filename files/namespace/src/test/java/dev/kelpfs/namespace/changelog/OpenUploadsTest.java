@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class OpenUploadsTest {
     private final MemoryStore store = new MemoryStore();
 
-    /** Only data that no entry has is deleted, whatever the transaction was that wrote the entry. */
+    /** Only data that no entry references is deleted, regardless of which transaction wrote the entry. */
     @Test
     void whatACrashLeavesIsDeletedAndNothingElse() throws IOException {
         ChangeLog log = open();

@@ -7,7 +7,7 @@ import dev.kelpfs.wire.filer.FilerConf.PathConf;
 import org.junit.jupiter.api.Test;
 
 class PathRulesTest {
-    /** Otherwise nobody could take them back, or they would be gone after a while. */
+    /** Otherwise the rules could never be reverted, or would expire. */
     @Test
     void theFileWithTheRulesFollowsNone() throws Exception {
         PathRules rules = PathRules.parse(

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** A store whose process dies at one of its writes: the change is made or not, nobody is told which, and nothing is written any more. */
+/**
+ * A store that simulates a process crash at a given write. That write may or may not be applied, the caller cannot tell
+ * which, and all later writes fail.
+ */
 public final class CrashingStore implements EntryStore {
     private final EntryStore store;
     private final long lastWrite;
@@ -17,8 +20,10 @@ public final class CrashingStore implements EntryStore {
     private long writes;
 
     /**
-     * @param lastWrite the number of the write at which it dies, counted from 1
-     * @param isMade whether that write is made
+     * Creates a store that crashes at the given write.
+     *
+     * @param lastWrite the one-based number of the write to crash at
+     * @param isApplied whether that write is applied
      */
     public CrashingStore(EntryStore store, long lastWrite, boolean isMade) {
         this.store = store;
@@ -26,7 +31,7 @@ public final class CrashingStore implements EntryStore {
         this.isMade = isMade;
     }
 
-    /** How many writes there were, also those that failed. */
+    /** Returns the number of writes, including failed ones. */
     public synchronized long writes() {
         return writes;
     }

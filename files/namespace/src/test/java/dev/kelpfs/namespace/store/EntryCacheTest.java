@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The cache never has an older state than the store, whose only row is {@link #stored}. */
+/** Tests that the cache is never staler than the store, whose only row is {@link #stored}. */
 class EntryCacheTest {
     private static final Row ROW = new Row(7, "name");
 

@@ -25,13 +25,16 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** What every store keeps to. A new store extends this and gives an empty instance for each test. */
+/**
+ * Contract tests for every entry store. To test a new store, extend this class and supply an empty instance for each
+ * test.
+ */
 public abstract class EntryStoreContract {
     private static final List<String> NAMES = FilerStoreContract.DIFFICULT_NAMES;
 
     protected abstract EntryStore store();
 
-    /** How often a test repeats what takes long in some stores. */
+    /** Returns the iteration count for operations that are slow in some stores. */
     protected int rounds() {
         return 500;
     }
@@ -87,7 +90,7 @@ public abstract class EntryStoreContract {
         assertThat(names("/l", NameRange.ALL)).containsExactly("chunked", "content");
     }
 
-    /** Databases may remove what is over, but nothing before. */
+    /** A database may purge expired entries, but must not purge any early. */
     @Test
     void keepsEntriesThatAreNotOver() throws IOException {
         long now = InstantSource.system().instant().getEpochSecond();
@@ -205,7 +208,7 @@ public abstract class EntryStoreContract {
         assertThat(numbers(Journal.MOVES, 0)).containsExactly(9L);
     }
 
-    /** A file that is moved to and fro is always in exactly one of two places. */
+    /** A file that is moved back and forth is always at exactly one of the two paths. */
     @Test
     void showsAMoveAsOneStep() throws Exception {
         put("/a", 7);
@@ -215,7 +218,7 @@ public abstract class EntryStoreContract {
         Callable<Integer> reader = () -> {
             int reads = 0;
             while (!done.get() || reads == 0) {
-                // If it is not at the first place, and not at the second either, it was moved back in between.
+                // If it is found at neither path, it was moved back between the two lookups.
                 boolean seen = false;
                 for (int tries = 0; tries < 1000 && !seen; tries++) {
                     seen = store().find(path("/a/d/f")).isPresent() || store().find(path("/b/d/f")).isPresent();

@@ -1,6 +1,6 @@
 package dev.kelpfs.namespace.store;
 
-/** The contract holds for the plainest store, so it asks for nothing that only one kind of store can do. */
+/** Runs the contract against the simplest store, which shows that it requires nothing specific to one kind of store. */
 class MemoryStoreTest extends EntryStoreContract {
     private final EntryStore store = new MemoryStore();
 

@@ -54,7 +54,7 @@ class RocksDbStoreTest extends EntryStoreContract {
         }
     }
 
-    /** Processes that are killed would otherwise fill the temporary directory. */
+    /** Otherwise killed processes would fill up the temporary directory. */
     @Test
     void keepsTheNativeLibraryBesideTheStore(TestDirectory other) throws Exception {
         Path store = Files.createDirectory(other.resolve("names"));
@@ -69,7 +69,7 @@ class RocksDbStoreTest extends EntryStoreContract {
         }
     }
 
-    /** Opens a store and dies. */
+    /** Opens a store and halts the JVM. */
     static final class Opens {
         public static void main(String[] arguments) throws IOException {
             RocksDbStore.open(Path.of(arguments[0]));

@@ -71,7 +71,7 @@ class SubscriptionTest {
         assertThat(follow(SubscribeMetadataRequest.newBuilder().setSinceNs(second))).isEmpty();
     }
 
-    /** Otherwise subscribers would read the log all the time, as soon as data was deleted. */
+    /** Otherwise subscribers would busy-poll the log as soon as any data was deleted. */
     @Test
     void waitsForEventsNotForOtherChanges() throws Exception {
         long last = create("/a/old");
@@ -91,7 +91,7 @@ class SubscriptionTest {
         return log.commit(change).getFirst().getTsNs();
     }
 
-    /** Everything that a follower gets until now. */
+    /** Returns all messages that a subscriber receives up to the current time. */
     private List<SubscribeMetadataResponse> follow(SubscribeMetadataRequest.Builder request) throws IOException {
         List<SubscribeMetadataResponse> messages = new ArrayList<>();
         long now = log.latestNanos();

@@ -7,7 +7,7 @@ import dev.kelpfs.wire.remote.RemoteConf;
 import java.io.IOException;
 import java.net.URI;
 
-/** Opens the storages of Azure accounts. */
+/** Opens Azure storage accounts. */
 public final class AzureProvider implements StorageProvider {
     @Override
     public boolean opens(String type) {

@@ -39,7 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Azure Blob Storage. Its containers are the buckets. */
+/** Remote storage backed by Azure Blob Storage. Containers serve as buckets. */
 final class AzureStorage implements RemoteStorage {
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
@@ -62,8 +62,9 @@ final class AzureStorage implements RemoteStorage {
     /**
      * Opens the storage.
      *
-     * @param endpoint with the account, as {@code https://account.blob.core.windows.net}
-     * @param endpoints is asked again before each request, because a name can get another address at any time
+     * @param endpoint the URL including the account, such as {@code https://account.blob.core.windows.net}
+     * @param endpoints rechecked before every request, because a host name can resolve to a different address at any
+     *     time
      */
     static AzureStorage open(String endpoint, String account, String key, EndpointPolicy endpoints) {
         return new AzureStorage(new BlobServiceClientBuilder()
@@ -75,7 +76,7 @@ final class AzureStorage implements RemoteStorage {
                         try {
                             endpoints.check(URI.create(request.getHttpRequest().getUrl().toString()));
                         } catch (IOException refused) {
-                            // Without the cause, because the client repeats requests that fail with a cause of this type.
+                            // Omit the cause, because the client retries requests that fail with a cause of this type.
                             throw new IllegalStateException(refused.getMessage());
                         }
                     }
@@ -94,7 +95,7 @@ final class AzureStorage implements RemoteStorage {
             throw concernsAll(refused)
                     ? new StorageUnavailableException(message, refused, isRefusal) : new IOException(message, refused);
         } catch (RuntimeException failed) {
-            // The library wraps what the connection throws in different ways.
+            // The library wraps connection errors in several different ways.
             Throwable root = failed;
             while (root.getCause() != null) root = root.getCause();
             throw new StorageUnavailableException(what + " failed: " + root, failed);
@@ -173,7 +174,10 @@ final class AzureStorage implements RemoteStorage {
                 new BlobInputStreamOptions().setRange(new BlobRange(offset, length)).setRequestConditions(same)));
     }
 
-    /** In blocks that are in memory one at a time, so that the library can send each again. The blob changes when all are there. */
+    /**
+     * Uploads in blocks, buffering one at a time so that the library can retry it. The blob changes only once all
+     * blocks are committed.
+     */
     @Override
     public RemoteObject put(String bucket, String key, Content content, long bytes, String mime) throws IOException {
         long blockBytes = FIRST_BLOCK_BYTES;
@@ -222,6 +226,6 @@ final class AzureStorage implements RemoteStorage {
 
     @Override
     public void close() {
-        // The HTTP client of the JDK ends when nobody uses it.
+        // The JDK HTTP client shuts down once it is unreferenced.
     }
 }

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.Map;
 
 /**
- * Opens the storages of Google Cloud. As all clients of it, this one goes to another address if the environment variable
- * {@code STORAGE_EMULATOR_HOST} names one.
+ * Opens Google Cloud Storage backends. Like other GCS clients, it connects to the address in the
+ * {@code STORAGE_EMULATOR_HOST} environment variable if that is set.
  */
 public final class GoogleProvider implements StorageProvider {
     private static final String EMULATOR = "STORAGE_EMULATOR_HOST";

@@ -37,7 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Google Cloud Storage. */
+/** Remote storage backed by Google Cloud Storage. */
 final class GoogleStorage implements RemoteStorage {
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
@@ -47,9 +47,9 @@ final class GoogleStorage implements RemoteStorage {
     private static final int SERVER_ERROR = 500;
     private static final int CONNECT_MILLIS = 10_000;
     private static final int READ_MILLIS = 60_000;
-    /** With all repetitions of a request. */
+    /** Total time limit for a request, including retries. */
     private static final int MAX_ELAPSED_MILLIS = 30_000;
-    /** In memory for each upload, so that a piece can be sent again. */
+    /** Buffered in memory per upload, so that a piece can be retried. */
     private static final int PIECE_BYTES = 8 << 20;
     private static final int PAGE = 1000;
 
@@ -64,11 +64,11 @@ final class GoogleStorage implements RemoteStorage {
     /**
      * Opens the storage.
      *
-     * @param credentials the JSON of a service account or user; empty for requests without credentials
-     * @param project that has the buckets; empty for that of the service account
-     * @param endpoint empty for Google's own
-     * @param endpoints says where a service account may ask for tokens
-     * @throws IOException if the credentials cannot be used
+     * @param credentials the JSON credentials of a service account or user; empty for anonymous requests
+     * @param project the project that owns the buckets; empty for the service account's project
+     * @param endpoint empty for Google's default endpoint
+     * @param endpoints restricts where a service account may request tokens
+     * @throws IOException if the credentials are unusable
      */
     static GoogleStorage open(String credentials, String project, String endpoint, EndpointPolicy endpoints) throws IOException {
         Optional<GoogleCredentials> login = credentials.isEmpty() ? Optional.empty() : Optional.of(login(credentials, endpoints));
@@ -80,9 +80,13 @@ final class GoogleStorage implements RemoteStorage {
         return new GoogleStorage(client.build(), accountProject == null ? project : accountProject);
     }
 
-    /** Other kinds of credentials name addresses and files that would be read. */
+    /**
+     * Loads service account or user credentials. Other types are rejected because they reference URLs and files that
+     * would be read.
+     */
     private static GoogleCredentials login(String credentials, EndpointPolicy endpoints) throws IOException {
-        // Every connection for a token is checked, because a name can get another address at any time, and an answer can name another host.
+        // Check every token connection, because a host name can resolve to a different address at any time and a
+        // response can redirect to another host.
         HttpTransport tokens = new NetHttpTransport.Builder().setConnectionFactory(url -> {
             endpoints.check(URI.create(url.toString()));
             return (HttpURLConnection) url.openConnection();
@@ -134,12 +138,12 @@ final class GoogleStorage implements RemoteStorage {
         } catch (ContentException content) {
             throw new IOException(what + " failed: " + content.getMessage(), content);
         } catch (IOException failed) {
-            // The connection has failed, or the login.
+            // The connection or authentication failed.
             throw new StorageUnavailableException(what + " failed: " + failed.getMessage(), failed);
         }
     }
 
-    /** What is uploaded could not be read. */
+    /** Thrown when the content to upload cannot be read. */
     private static final class ContentException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -178,7 +182,7 @@ final class GoogleStorage implements RemoteStorage {
         try {
             call("creation of bucket " + name, () -> client.buckets().insert(project, new Bucket().setName(name)).execute());
         } catch (IOException refused) {
-            // Names are unique in the whole storage, so the present one may belong to somebody else.
+            // Bucket names are globally unique, so the existing bucket may belong to another account.
             if (!isResponse(refused, CONFLICT) || !buckets().contains(name)) throw refused;
         }
     }
@@ -220,7 +224,7 @@ final class GoogleStorage implements RemoteStorage {
         return look(bucket, key).map(GoogleStorage::object);
     }
 
-    /** Looks the object up first: the storage compares its number of the version, not the ETag. */
+    /** Looks up the object first, because GCS matches on the generation number rather than the ETag. */
     @Override
     public InputStream open(String bucket, String key, String etag, long offset, long length) throws IOException {
         StorageObject now = look(bucket, key).orElseThrow(() -> new IOException(name(bucket, key) + " was deleted"));
@@ -301,6 +305,6 @@ final class GoogleStorage implements RemoteStorage {
 
     @Override
     public void close() {
-        // Connections belong to the JDK.
+        // The JDK manages the connections.
     }
 }

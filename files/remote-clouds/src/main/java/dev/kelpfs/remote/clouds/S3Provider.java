@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.Set;
 
-/** Opens the storages of Amazon, and those of other providers that speak its protocol. */
+/** Opens Amazon S3 and S3-compatible backends. */
 public final class S3Provider implements StorageProvider {
     private static final Set<String> TYPES =
             Set.of("s3", "b2", "aliyun", "tencent", "baidu", "wasabi", "filebase", "storj", "contabo");

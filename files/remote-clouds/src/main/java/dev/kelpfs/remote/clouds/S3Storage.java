@@ -35,14 +35,14 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** A storage that speaks the protocol of Amazon S3. */
+/** Remote storage backed by an S3-compatible service. */
 final class S3Storage implements RemoteStorage {
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final int SERVER_ERROR = 500;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
-    /** Until the content begins, with all repetitions: somebody may be waiting for it. */
+    /** Time limit until the content starts arriving, including retries, because a client may be waiting. */
     private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(30);
     private static final long FIRST_PART_BYTES = 16 << 20;
     private static final int MAX_PARTS = 1000;
@@ -56,13 +56,18 @@ final class S3Storage implements RemoteStorage {
         this.settings = settings;
     }
 
-    /** @param endpoints is asked again before each request, because a name can get another address at any time */
+    /**
+     * Opens the storage.
+     *
+     * @param endpoints rechecked before every request, because a host name can resolve to a different address at any
+     *     time
+     */
     static S3Storage open(S3StorageSettings settings, EndpointPolicy endpoints) {
         S3ClientBuilder builder = S3Client.builder()
                 .httpClientBuilder(UrlConnectionHttpClient.builder().connectionTimeout(CONNECT_TIMEOUT).socketTimeout(READ_TIMEOUT))
                 .region(Region.of(settings.region()))
                 .forcePathStyle(settings.isPathStyle())
-                // Other providers do not support the new checksums of Amazon.
+                // Other providers do not support Amazon's newer checksums.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .credentialsProvider(settings.accessKey().isEmpty()
@@ -125,7 +130,8 @@ final class S3Storage implements RemoteStorage {
 
     @Override
     public void makeBucket(String name) throws IOException {
-        // Amazon wants the region twice, except for its first one; other providers do not know the second place.
+        // Amazon also requires the region as a location constraint, except in us-east-1; other providers do not support
+        // that.
         boolean namesRegion = settings.endpoint().isEmpty() && !settings.region().equals("us-east-1");
         try {
             call("creation of bucket " + name, () -> client.createBucket(request -> {
@@ -194,7 +200,8 @@ final class S3Storage implements RemoteStorage {
                 if (!settings.storageClass().isEmpty()) request.storageClass(settings.storageClass());
             }, body(content, 0, bytes, type)));
         }
-        // Looked up again, because only this gives the modification time that listings will have.
+        // Look the object up again, because that is the only way to get the modification time that listings will
+        // report.
         return find(bucket, key).orElseThrow(() -> new IOException(name(bucket, key) + " is missing after upload"));
     }
 

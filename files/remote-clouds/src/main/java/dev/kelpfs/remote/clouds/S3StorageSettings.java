@@ -4,10 +4,10 @@ import dev.kelpfs.wire.remote.RemoteConf;
 import java.util.Locale;
 
 /**
- * Settings of a storage that speaks the protocol of Amazon S3.
+ * Settings for an S3-compatible storage.
  *
- * @param endpoint empty for Amazon's own
- * @param accessKey empty for requests without credentials
+ * @param endpoint empty for Amazon's default endpoint
+ * @param accessKey empty for anonymous requests
  */
 record S3StorageSettings(String endpoint, String region, String accessKey, String secretKey, boolean isPathStyle, String storageClass) {
     static S3StorageSettings of(RemoteConf of) {
@@ -41,7 +41,7 @@ record S3StorageSettings(String endpoint, String region, String accessKey, Strin
         return text.isEmpty() ? otherwise : text;
     }
 
-    /** Without the secret, because records are logged. */
+    /** Omits the secret, because these settings are logged. */
     @Override
     public String toString() {
         return "S3 at " + (endpoint.isEmpty() ? region : endpoint);

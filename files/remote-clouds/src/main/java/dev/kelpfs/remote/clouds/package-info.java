@@ -1,6 +1,6 @@
 /**
- * Remote storages, and the client libraries of their providers. Each has a {@link dev.kelpfs.remote.StorageProvider}, which the program
- * finds when somebody uses such a storage.
+ * Remote storage backends and their providers' client libraries. Each has a {@link dev.kelpfs.remote.StorageProvider},
+ * which is discovered when a storage of that type is first used.
  */
 @NullMarked
 package dev.kelpfs.remote.clouds;

@@ -12,9 +12,9 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Against Azurite, the emulator of Azure's makers; {@code real-clouds} starts it. */
+/** Tests against Azurite, Microsoft's Azure emulator, which {@code real-clouds} starts. */
 class AzureStorageTest {
-    /** The account that every Azurite has. */
+    /** Azurite's built-in account. */
     private static final String ACCOUNT = "devstoreaccount1";
     private static final String KEY = "Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw==";
 

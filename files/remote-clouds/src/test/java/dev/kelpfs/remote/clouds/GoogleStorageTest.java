@@ -13,7 +13,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Against an emulator, which {@code real-clouds} starts. */
+/** Tests against an emulator, which {@code real-clouds} starts. */
 class GoogleStorageTest {
     private static RemoteStorage open(String emulator, String credentials) throws IOException {
         RemoteConf definition = RemoteConf.newBuilder().setName("cloud").setType("gcs").setGcsProjectId("test")

@@ -13,13 +13,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** What every storage has to do with its objects. */
+/** Contract for the object operations of every remote storage. */
 final class StorageContract {
     private static final int LARGE = 9 << 20;
 
     private StorageContract() {}
 
-    /** @param bucket does not exist yet */
+    /**
+     * Runs the contract against a storage.
+     *
+     * @param bucket a bucket that does not exist yet
+     */
     static void check(RemoteStorage storage, String bucket) throws IOException {
         byte[] large = new Seed(7).bytes(LARGE);
         storage.makeBucket(bucket);

@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The connections to one cluster. Safe for all threads. */
+/** The connections to one Cassandra cluster. Thread-safe. */
 final class CassandraSession implements AutoCloseable {
     private static final int DEFAULT_PORT = 9042;
     private static final int MAX_PORT = 65535;
@@ -79,12 +79,13 @@ final class CassandraSession implements AutoCloseable {
                 .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, REQUEST)
                 .withClass(DefaultDriverOption.RETRY_POLICY_CLASS, SlowWriteRetries.class)
                 .withDuration(DefaultDriverOption.CONNECTION_CONNECT_TIMEOUT, Duration.ofMillis(connect))
-                // At the end, all requests were answered. The driver would wait for others for two seconds, twice.
+                // All requests have completed by shutdown. By default, the driver would wait two seconds for more,
+                // twice.
                 .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
                 .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0)
                 .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, FIRST_RECONNECT)
                 .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, LAST_RECONNECT);
-        // Without a name the data center of the first hosts is the local one.
+        // If none is configured, the contact points' data center is used as the local one.
         if (settings.text("localDC", "").isEmpty()) {
             options.withClass(DefaultDriverOption.LOAD_BALANCING_POLICY_CLASS, DcInferringLoadBalancingPolicy.class);
         }
@@ -107,7 +108,7 @@ final class CassandraSession implements AutoCloseable {
         return new IOException("filer metadata store (" + place + ") failed: " + reason(failed), failed);
     }
 
-    /** The driver's own message lists all nodes; that of the first is enough. */
+    /** Returns the first node's error, because the driver's own message lists every node. */
     private static String reason(Throwable failed) {
         if (failed instanceof AllNodesFailedException all && !all.getAllErrors().isEmpty()) {
             List<Throwable> errors = new ArrayList<>(all.getAllErrors().values().iterator().next());

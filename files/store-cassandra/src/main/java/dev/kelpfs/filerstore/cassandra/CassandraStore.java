@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
-/** Rows in Cassandra. Every change is a statement of its own; many are under way at the same time. */
+/** Stores rows in Cassandra. Each change is a separate statement, and many run concurrently. */
 final class CassandraStore implements FilerStore {
     private static final int MAX_CONCURRENT_REQUESTS = 256;
 
@@ -78,7 +78,7 @@ final class CassandraStore implements FilerStore {
         return bytes;
     }
 
-    /** Logged batches of Cassandra are atomic, but slower than the filer's own change record. */
+    /** Returns 1. Cassandra's logged batches are atomic, but slower than the filer's own change record. */
     @Override
     public int mostTogether() {
         return 1;
@@ -100,7 +100,7 @@ final class CassandraStore implements FilerStore {
         }
     }
 
-    /** A write is acknowledged by a majority of the copies; when each writes to disk is a setting of the server. */
+    /** Does nothing. Writes are acknowledged by a quorum of replicas, and when they reach disk is a server setting. */
     @Override
     public void sync() {}
 

@@ -8,7 +8,7 @@ import dev.kelpfs.filerstore.UnlistedDirectories;
 import java.io.IOException;
 import java.util.Set;
 
-/** Opens Cassandra for the sections {@code cassandra2} and the older {@code cassandra}. */
+/** Opens Cassandra for the {@code cassandra2} section and the older {@code cassandra} section. */
 public final class CassandraStoreProvider implements FilerStoreProvider {
     @Override
     public Set<String> types() {

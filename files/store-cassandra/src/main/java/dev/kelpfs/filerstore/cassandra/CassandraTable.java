@@ -18,21 +18,21 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * The statements for the table {@code filemeta}.
+ * The statements for the {@code filemeta} table.
  *
  * <pre>
- * [cassandra2]   (dirhash bigint, directory varchar, name varchar, meta blob), one partition a directory
+ * [cassandra2]   (dirhash bigint, directory varchar, name varchar, meta blob), one partition per directory
  * [cassandra]    the same without dirhash
  * </pre>
- *
- * {@code dirhash} is the beginning of the directory's MD5. The value of a key is a row, too: its directory is the beginning of the key
- * in Base64, its name the rest. What is directly in a directory without a list has a partition of its own: its directory is the beginning
- * of that directory's MD5, as four hexadecimal digits, and the name; its name is empty. Source: docs/protocol/filer.md, Stored entries.
+ * {@code dirhash} is a prefix of the directory's MD5. A key-value pair is also a row: its directory is the start of the
+ * key in Base64, and its name is the rest. Each direct child of an unlisted directory has its own partition: its
+ * directory is the first four hexadecimal digits of the parent's MD5 followed by its name, and its name is empty.
+ * Source: docs/protocol/filer.md, Stored entries.
  */
 final class CassandraTable {
     private static final int KEY_BYTES_IN_DIRECTORY = 8;
     private static final int HASH_DIGITS = 4;
-    /** Cassandra refuses more than 20 years. */
+    /** Cassandra rejects TTLs above 20 years. */
     private static final int MAX_TTL_SECONDS = 20 * 365 * 24 * 3600;
     private static final String COLUMNS = "directory varchar, name varchar, meta blob, PRIMARY KEY (";
 
@@ -59,7 +59,7 @@ final class CassandraTable {
         this.clear = session.cql.prepare("DELETE FROM filemeta WHERE " + directory);
     }
 
-    /** Prepares the statements; creates the table if it is missing. */
+    /** Prepares the statements, creating the table if it is missing. */
     static CassandraTable open(CassandraSession session, boolean hasHash, UnlistedDirectories unlisted) throws IOException {
         try {
             return new CassandraTable(session, hasHash, unlisted);

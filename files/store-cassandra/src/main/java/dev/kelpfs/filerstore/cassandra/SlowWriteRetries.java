@@ -8,8 +8,8 @@ import com.datastax.oss.driver.api.core.session.Request;
 import com.datastax.oss.driver.internal.core.retry.DefaultRetryPolicy;
 
 /**
- * Repeats writes that too few copies acknowledged in time, as on a busy server; the driver's own policy fails at once. All statements
- * of the filer can be repeated. Public, because the driver makes it.
+ * Retries writes that too few replicas acknowledged in time, as happens on a busy server; the driver's default policy
+ * fails immediately. All the filer's statements are idempotent. Public because the driver instantiates it.
  */
 public final class SlowWriteRetries extends DefaultRetryPolicy {
     private static final int MOST = 2;

@@ -1,7 +1,4 @@
-/**
- * Stores the entries of a filer, its files and directories without their data, in Apache Cassandra, in either of SeaweedFS's two
- * tables.
- */
+/** Stores a filer's metadata in Apache Cassandra, using either of SeaweedFS's two table layouts. */
 @NullMarked
 package dev.kelpfs.filerstore.cassandra;
 

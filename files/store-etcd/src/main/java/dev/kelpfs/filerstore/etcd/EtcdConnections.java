@@ -31,11 +31,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Connections to the members of one etcd. Any member answers any call; when one is away, the next one is asked. Safe for all threads. */
+/**
+ * Connections to the members of an etcd cluster. Any member can serve any call; if one is down, the next is tried.
+ * Thread-safe.
+ */
 final class EtcdConnections implements AutoCloseable {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
-    /** For so long, members that are away are asked again: the others elect a leader meanwhile. */
+    /** How long to keep retrying unavailable members, which gives the others time to elect a leader. */
     private static final Duration RETRIES = Duration.ofSeconds(3);
     private static final long PAUSE_MILLIS = 50;
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
@@ -46,9 +49,9 @@ final class EtcdConnections implements AutoCloseable {
     private final AuthenticateRequest login;
     private final Ticker ticker = Ticker.system();
     private volatile int member;
-    /** Empty if etcd asks for no login. */
+    /** The auth token; empty if etcd does not require authentication. */
     private volatile String token = "";
-    /** Whether it said that it asks nobody for a login, though the settings have one. */
+    /** Whether etcd reported that authentication is disabled, although credentials are configured. */
     private volatile boolean isOpen;
 
     private EtcdConnections(String place, List<ManagedChannel> members, Duration timeout, AuthenticateRequest login) {
@@ -58,7 +61,7 @@ final class EtcdConnections implements AutoCloseable {
         this.login = login;
     }
 
-    /** Connects to nothing yet. */
+    /** Creates the channels without connecting yet. */
     static EtcdConnections open(StoreSettings settings) throws ConfigurationException {
         List<String> servers = List.of(settings.text("servers", "localhost:2379").split("\\s*,\\s*"));
         boolean isEncrypted = !(settings.text("tls_ca_file", "") + settings.text("tls_client_crt_file", "")).isEmpty();
@@ -71,7 +74,7 @@ final class EtcdConnections implements AutoCloseable {
             if (!server.matches("[^/]+:\\d+")) {
                 throw new ConfigurationException(settings.key("servers") + " must be a comma-separated list of hosts and ports such as localhost:2379, got \"" + server + "\" from " + settings.configuration().origin(settings.key("servers")));
             }
-            // The brackets of IPv6 addresses must be escaped in the path of a URI.
+            // Brackets in IPv6 addresses must be escaped in a URI path.
             NettyChannelBuilder builder = NettyChannelBuilder.forTarget("dns:///" + server.replace("[", "%5B").replace("]", "%5D"))
                     .directExecutor().maxInboundMessageSize(Integer.MAX_VALUE);
             tls.ifPresentOrElse(builder::sslContext, builder::usePlaintext);
@@ -100,15 +103,15 @@ final class EtcdConnections implements AutoCloseable {
                 ClientAuth.NONE, null, false);
     }
 
-    /** The value of a key. */
+    /** Returns the value of a key. */
     Optional<ByteString> find(ByteString key) throws IOException {
         RangeRequest one = RangeRequest.newBuilder().setKey(key).build();
         return call(etcd -> etcd.range(one)).getKvsList().stream().map(KeyValue::getValue).findFirst();
     }
 
-    /** Makes a call that may be made twice. */
+    /** Runs an idempotent call, with retries. */
     <T> T call(Function<KVGrpc.KVBlockingStub, T> call) throws IOException {
-        // One client's thread writes the changes of others, too. They must not fail when that client goes away.
+        // One client's thread also writes other clients' changes, which must not fail if that client disconnects.
         Context client = Context.ROOT.attach();
         try {
             return repeating(call);
@@ -123,7 +126,7 @@ final class EtcdConnections implements AutoCloseable {
         while (true) {
             int asked = member;
             ManagedChannel channel = members.get(asked);
-            // Other threads may remove it meanwhile.
+            // Other threads may clear the token concurrently.
             String sent = token;
             try {
                 if (sent.isEmpty() && !login.getName().isEmpty() && !isOpen) {
@@ -135,7 +138,8 @@ final class EtcdConnections implements AutoCloseable {
             } catch (StatusRuntimeException failed) {
                 boolean isTokenOld = !isNewToken && (isOpen || !sent.isEmpty()) && refusesToken(failed.getStatus());
                 boolean isAway = failed.getStatus().getCode() == Status.Code.UNAVAILABLE && ticker.since(begin).compareTo(RETRIES) < 0;
-                // A member that lost power refuses nothing. The next call asks another one.
+                // A member that lost power times out instead of refusing connections, so use another member for the
+                // next call.
                 if (failed.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) member = (asked + 1) % members.size();
                 if (!isTokenOld && !isAway) throw failure(failed);
                 token = "";
@@ -145,7 +149,7 @@ final class EtcdConnections implements AutoCloseable {
         }
     }
 
-    /** @return empty if etcd has users, but lets everybody in */
+    /** Authenticates and returns the token, or an empty string if etcd has authentication disabled. */
     private String authenticate(ManagedChannel channel) {
         try {
             return limited(AuthGrpc.newBlockingStub(channel), "").authenticate(login).getToken();
@@ -156,7 +160,10 @@ final class EtcdConnections implements AutoCloseable {
         }
     }
 
-    /** Tokens of the kind JWT are over as soon as a user or role is changed. Without one, there is no user's name. */
+    /**
+     * Returns whether etcd rejected the token. JWT tokens are invalidated by any user or role change, and a request
+     * without a token has no user name.
+     */
     private static boolean refusesToken(Status status) {
         String reason = String.valueOf(status.getDescription());
         return status.getCode() == Status.Code.UNAUTHENTICATED

@@ -3,18 +3,17 @@ package dev.kelpfs.filerstore.etcd;
 import com.google.protobuf.ByteString;
 
 /**
- * The keys of rows and values.
+ * Builds the etcd keys for rows and values.
  *
  * <pre>
  * row      prefix, directory, NUL, name
  * value    prefix, key
  * </pre>
- *
  * Source: docs/protocol/filer.md, Stored entries.
  */
 final class EtcdKeys {
     private static final ByteString NUL = ByteString.copyFrom(new byte[] {0});
-    /** Follows all names of a directory. */
+    /** Sorts after all names in a directory. */
     private static final ByteString END = ByteString.copyFrom(new byte[] {1});
 
     private final ByteString prefix;
@@ -27,12 +26,12 @@ final class EtcdKeys {
         return prefix.concat(ByteString.copyFromUtf8(directory)).concat(NUL).concat(ByteString.copyFromUtf8(name));
     }
 
-    /** The first key that a row behind this name can have. */
+    /** Returns the smallest possible key of a row after this name. */
     ByteString behind(String directory, String name) {
         return row(directory, name).concat(NUL);
     }
 
-    /** The first key behind all rows of a directory. */
+    /** Returns the first key after all rows of a directory. */
     ByteString end(String directory) {
         return prefix.concat(ByteString.copyFromUtf8(directory)).concat(END);
     }

@@ -14,11 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Rows in etcd. Changes are transactions. The filer itself drops entries whose time is over. */
+/** Stores rows in etcd, applying changes as transactions. The filer removes expired entries itself. */
 final class EtcdStore implements FilerStore {
-    /** etcd takes 128 steps at a time by default; one is ours. */
+    /** etcd allows 128 operations per transaction by default, and one is used for fencing. */
     private static final int MOST_TOGETHER = 120;
-    /** A request may have 1.5 MiB by default, with what is around names and values. */
+    /** etcd's default request limit is 1.5 MiB, including the overhead around names and values. */
     private static final int BYTES_TOGETHER = 1 << 20;
     private static final int MAX_REQUEST_BYTES = 5 << 18;
 
@@ -32,7 +32,11 @@ final class EtcdStore implements FilerStore {
         this.transactions = transactions;
     }
 
-    /** @throws IOException if etcd does not answer */
+    /**
+     * Opens the store.
+     *
+     * @throws IOException if etcd does not respond
+     */
     static EtcdStore open(EtcdConnections connections, EtcdKeys keys) throws IOException {
         return new EtcdStore(connections, keys, EtcdTransactions.begin(connections, keys));
     }
@@ -110,7 +114,7 @@ final class EtcdStore implements FilerStore {
         return RequestOp.newBuilder().setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key).setRangeEnd(end)).build();
     }
 
-    /** etcd writes a change to the disks of a majority before it acknowledges it. */
+    /** Does nothing, because etcd persists a change on a quorum before acknowledging it. */
     @Override
     public void sync() {}
 

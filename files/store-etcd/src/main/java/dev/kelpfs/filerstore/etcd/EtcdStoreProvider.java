@@ -7,7 +7,7 @@ import dev.kelpfs.filerstore.StoreSettings;
 import java.io.IOException;
 import java.util.Set;
 
-/** Opens etcd for the section {@code etcd}. */
+/** Opens etcd for the {@code etcd} section. */
 public final class EtcdStoreProvider implements FilerStoreProvider {
     private static final String DEFAULT_PREFIX = "seaweedfs.";
 

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes changes in transactions, one at a time, and only while no other filer does. The key {@code kelp.writer} holds a random text of the
- * filer that writes, and the number of its latest transaction. Each transaction compares and replaces it. So a transaction can be sent
- * again if its response was lost, and has no effect if it arrives after later ones.
+ * Applies changes as serialized transactions, fenced against other filers. The key {@code kelp.writer} holds the
+ * writing filer's random id and the number of its latest transaction, and every transaction compares and swaps it. A
+ * transaction can therefore be retried if its response is lost, and has no effect if it arrives after later ones.
  */
 final class EtcdTransactions {
     private static final int OWNER_BYTES = 16;
@@ -24,7 +24,10 @@ final class EtcdTransactions {
     private final EtcdConnections connections;
     private final ByteString key;
     private final ByteString owner;
-    /** What the key holds if nobody else has written since; empty if it is missing. Never what another filer wrote after the beginning. */
+    /**
+     * The expected value of the key, or empty if it is absent. Never a value that another filer wrote after this one
+     * started.
+     */
     private Optional<ByteString> last;
     private long number;
 
@@ -37,15 +40,19 @@ final class EtcdTransactions {
         this.last = last;
     }
 
-    /** Takes the place of whoever wrote before. */
+    /** Takes over from the previous writer. */
     static EtcdTransactions begin(EtcdConnections connections, EtcdKeys keys) throws IOException {
         ByteString key = keys.value("kelp.writer".getBytes(US_ASCII));
         return new EtcdTransactions(connections, key, connections.find(key));
     }
 
-    /** @throws IOException if it failed; whether the changes were made is then unknown, but never only some of them */
+    /**
+     * Runs a transaction.
+     *
+     * @throws IOException on failure; the outcome is then unknown, but the changes are never partially applied
+     */
     void run(List<RequestOp> changes) throws IOException {
-        // The filer before may have written its last changes after this one connected.
+        // The previous filer may have written its last changes after this one connected.
         if (number == 0) last = connections.find(key);
         ByteString next = owner.concat(ByteString.copyFromUtf8(Long.toString(++number)));
         while (true) {
@@ -57,12 +64,14 @@ final class EtcdTransactions {
                 return;
             }
             Optional<ByteString> found = connections.find(key);
-            // Not kept: the next transaction would match it, and overwrite what the other filer did.
+            // Do not remember this value, or the next transaction would match it and overwrite the other filer's
+            // changes.
             if (found.isEmpty() || !found.get().startsWith(owner)) {
                 throw new IOException("fenced: another filer is now writing to the metadata store " + connections + "; stop one of the two");
             }
             last = found;
-            // It was made, and its first answer was lost. Otherwise an earlier one was made that seemed to have failed.
+            // This transaction was applied and its first response was lost. Otherwise an earlier one was applied that
+            // appeared to have failed.
             if (found.get().equals(next)) return;
         }
     }

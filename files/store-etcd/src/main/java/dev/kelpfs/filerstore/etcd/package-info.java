@@ -1,4 +1,4 @@
-/** Keeps the names of a filer in etcd, in the layout of SeaweedFS. Source: docs/protocol/filer.md, Stored entries. */
+/** Stores a filer's metadata in etcd, using SeaweedFS's layout. Source: docs/protocol/filer.md, Stored entries. */
 @NullMarked
 package dev.kelpfs.filerstore.etcd;
 

@@ -10,9 +10,9 @@ import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.UnifiedJedis;
 
-/** How the names of a directory are kept. */
+/** The Redis data structure that holds a directory's names. */
 enum NameSets {
-    /** A sorted set with equal scores, which Redis orders by their bytes. */
+    /** A sorted set with equal scores, which Redis orders by byte value. */
     SORTED(Command.ZREM) {
         @Override
         CommandArguments add(byte[] set, byte[] name) {
@@ -27,7 +27,7 @@ enum NameSets {
             return redis.zrangeByLex(set, from.length == 0 ? FIRST : start, LAST, 0, most);
         }
     },
-    /** A plain set, as in the older section {@code [redis]}. It is read as a whole for every page. */
+    /** A plain set, as used by the older {@code [redis]} section. It is read in full for every page. */
     PLAIN(Command.SREM) {
         @Override
         CommandArguments add(byte[] set, byte[] name) {
@@ -57,6 +57,6 @@ enum NameSets {
 
     abstract CommandArguments add(byte[] set, byte[] name);
 
-    /** The next names in the order of their bytes. */
+    /** Returns the next names in byte order. */
     abstract List<byte[]> next(UnifiedJedis redis, byte[] set, byte[] from, boolean inclusive, int most);
 }

@@ -29,7 +29,7 @@ import redis.clients.jedis.providers.ConnectionProvider;
 import redis.clients.jedis.providers.PooledConnectionProvider;
 import redis.clients.jedis.providers.SentineledConnectionProvider;
 
-/** Connections to one Redis, whatever form it has. Safe for all threads. */
+/** Connections to a Redis deployment: standalone, sentinel or cluster. Thread-safe. */
 final class RedisConnections implements AutoCloseable {
     private static final int DEFAULT_POOL = 64;
     private static final int DEFAULT_DIAL_MILLIS = 2000;
@@ -37,10 +37,10 @@ final class RedisConnections implements AutoCloseable {
     private static final int MAX_TIMEOUT_MILLIS = 60_000;
     private static final int MAX_CONNECTIONS = 10_000;
     private static final int DATABASES = 1 << 20;
-    /** Calls that change nothing are repeated for so long. After a restart of the server every kept connection fails once. */
+    /** How long to retry idempotent calls. After a server restart, every pooled connection fails once. */
     private static final Duration RETRIES = Duration.ofSeconds(2);
     private static final int ATTEMPTS_WITHOUT_PAUSE = 3;
-    /** Another server may have the key by now. */
+    /** The key may have moved to another server in the meantime. */
     private static final int ATTEMPTS_IN_CLUSTER = 5;
     private static final long PAUSE_MILLIS = 50;
 
@@ -61,7 +61,7 @@ final class RedisConnections implements AutoCloseable {
         DefaultJedisClientConfig client = client(settings, settings.text("username", ""), settings.text("password", "")).build();
         ConnectionPoolConfig pool = new ConnectionPoolConfig();
         int connections = settings.integer("pool_size", DEFAULT_POOL, 0, MAX_CONNECTIONS);
-        // One more is for the filer's changes.
+        // One extra connection is reserved for the filer's writes.
         pool.setMaxTotal((connections == 0 ? DEFAULT_POOL : connections) + 1);
         pool.setMaxIdle(pool.getMaxTotal());
         pool.setMaxWait(Duration.ofMillis(DEFAULT_READ_MILLIS));
@@ -129,12 +129,12 @@ final class RedisConnections implements AutoCloseable {
         return commands;
     }
 
-    /** A connection for exclusive use until it is closed. Not for clusters. */
+    /** Returns a connection for exclusive use until it is closed. Not available for clusters. */
     Connection connection() {
         return provider.getConnection();
     }
 
-    /** Makes a call that may be made twice, and repeats it if a connection breaks or the keys are on another server by now. */
+    /** Runs an idempotent call, retrying if a connection fails or the keys have moved to another server. */
     <T> T repeating(Supplier<T> call) throws IOException {
         Ticker ticker = Ticker.system();
         long start = ticker.nanos();
@@ -168,15 +168,20 @@ final class RedisConnections implements AutoCloseable {
         }
     }
 
-    /** @throws IOException if the server drops any keys when it is full: files would disappear */
+    /**
+     * Checks the eviction policy.
+     *
+     * @throws IOException if the server evicts arbitrary keys when full, which would lose files
+     */
     void requireNoEviction() throws IOException {
-        // One command cannot ask several servers.
+        // A single command cannot query several servers.
         if (isCluster) return;
         String memory;
         try {
             memory = new String((byte[]) commands.sendCommand(Command.INFO, "memory"), US_ASCII);
         } catch (JedisException unknown) {
-            // The server cannot be reached, which the next call reports, or this user may not read its settings.
+            // Either the server is unreachable, which the next call will report, or this user may not read its
+            // settings.
             return;
         }
         if (!memory.contains("maxmemory_policy:allkeys") || memory.contains("maxmemory:0\r")) return;

@@ -3,14 +3,13 @@ package dev.kelpfs.filerstore.redis;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * The keys of rows and values, as SeaweedFS has them.
+ * Builds the Redis keys for rows and values, using SeaweedFS's layout.
  *
  * <pre>
- * prefix + path of the entry         its value
+ * prefix + entry path                the entry's value
  * prefix + directory + NUL           the names in the directory
- * prefix + key                       the value of a key
+ * prefix + key                       the key's value
  * </pre>
- *
  * Source: docs/protocol/filer.md, Stored entries.
  */
 final class RedisKeys {

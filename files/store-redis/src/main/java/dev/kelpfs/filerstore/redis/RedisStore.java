@@ -20,14 +20,14 @@ import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Rows in Redis. {@link RedisKeys} and {@link NameSets} describe the layout. */
+/** Stores rows in Redis. {@link RedisKeys} and {@link NameSets} describe the layout. */
 final class RedisStore implements FilerStore {
-    /** Redis serves no other client during a transaction, so its size is limited. */
+    /** Redis blocks all other clients during a transaction, so its size is limited. */
     private static final int MAX_KEYS_PER_TRANSACTION = 20_000;
-    /** Redis answers one request at a time; two keep it busy. */
+    /** Redis handles one request at a time, so two in flight keep it busy. */
     private static final int READS_AT_ONCE = 2;
     private static final int MAX_KEYS_PER_READ = 64;
-    /** Removes a name whose value ran out, unless it was written again meanwhile. */
+    /** Removes a name whose value has expired, unless it has since been rewritten. */
     private static final byte[] FORGET_NAME = """
             if redis.call('EXISTS', KEYS[1]) == 0 then return redis.call(ARGV[1], KEYS[2], ARGV[2]) end""".getBytes(US_ASCII);
 
@@ -43,7 +43,7 @@ final class RedisStore implements FilerStore {
         this.keys = keys;
         this.names = names;
         this.unlisted = unlisted;
-        // In a Redis cluster the keys of one change are on several servers, and a transaction cannot span them.
+        // In Redis Cluster, the keys of one change are on several servers, and a transaction cannot span them.
         this.transactions = connections.isCluster() ? Optional.empty() : Optional.of(new RedisTransactions(connections, keys));
     }
 
@@ -54,7 +54,7 @@ final class RedisStore implements FilerStore {
 
     @Override
     public List<Optional<byte[]>> findAll(List<RowName> rows) throws IOException {
-        // One command cannot ask several servers.
+        // A single command cannot query several servers.
         if (connections.isCluster()) return FilerStore.super.findAll(rows);
         return reads.readAll(rows.stream().map(row -> keys.row(row.directory(), row.name())).toList());
     }
@@ -65,7 +65,7 @@ final class RedisStore implements FilerStore {
     }
 
     private Optional<byte[]> get(byte[] key) throws IOException {
-        // One command cannot ask several servers.
+        // A single command cannot query several servers.
         return connections.isCluster() ? getAll(List.of(key)).getFirst() : reads.read(key);
     }
 
@@ -113,20 +113,24 @@ final class RedisStore implements FilerStore {
         }
     }
 
-    /** One command cannot ask several servers. */
+    /** Reads values with one command per key, because a single command cannot query several servers. */
     private List<byte[]> valuesInCluster(String directory, List<String> names) throws IOException {
         List<CommandArguments> commands = new ArrayList<>();
         for (String name : names) commands.add(new ClusterCommandArguments(Command.GET).key(keys.row(directory, name)));
         return inCluster(commands).stream().map(value -> (byte[]) value).toList();
     }
 
-    /** Makes commands that may be made twice, each at the server that has its key. @return their answers */
+    /**
+     * Runs idempotent commands, each on the server that owns its key.
+     *
+     * @return their replies
+     */
     private List<Object> inCluster(List<CommandArguments> commands) throws IOException {
         return connections.repeating(() -> {
             try {
                 return together(commands);
             } catch (RuntimeException failed) {
-                // The pipeline follows no key that is moving to another server, and fails with any exception if a connection breaks.
+                // The pipeline does not follow migrating keys, and can fail with any exception if a connection is lost.
                 return commands.stream().map(command -> connections.commands().executeCommand(command)).toList();
             }
         });
@@ -141,7 +145,10 @@ final class RedisStore implements FilerStore {
         return answers.stream().map(Response::get).toList();
     }
 
-    /** In a Redis cluster the two keys are on different servers, so such a name remains until it is written again or deleted. */
+    /**
+     * Removes the name of an expired row. In Redis Cluster the two keys are on different servers, so the name remains
+     * until it is rewritten or deleted.
+     */
     private void forget(String directory, String name, byte[] member) throws IOException {
         if (connections.isCluster()) return;
         List<byte[]> places = List.of(keys.row(directory, name), keys.names(directory));
@@ -164,7 +171,8 @@ final class RedisStore implements FilerStore {
         List<CommandArguments> commands = new ArrayList<>();
         for (RowChange change : changes) add(change, commands);
         if (transactions.isPresent()) {
-            // Else a full server could not be emptied: the filer keeps records of its own with each deletion.
+            // Otherwise a full server could never be emptied, because the filer writes internal records with every
+            // delete.
             boolean isNeeded = changes.stream().noneMatch(change -> change instanceof RowChange.Put put && put.directory().startsWith("/"));
             for (int from = 0; from < commands.size(); from += MAX_KEYS_PER_TRANSACTION * 2) {
                 transactions.get().run(commands.subList(from, Math.min(commands.size(), from + MAX_KEYS_PER_TRANSACTION * 2)), isNeeded);
@@ -174,7 +182,10 @@ final class RedisStore implements FilerStore {
         inCluster(commands);
     }
 
-    /** The commands know the slots of their keys, which a Redis cluster needs and others ignore. */
+    /**
+     * Adds the commands for a change. They carry their key slots, which Redis Cluster needs and other deployments
+     * ignore.
+     */
     private void add(RowChange change, List<CommandArguments> commands) throws IOException {
         switch (change) {
             case RowChange.Put put -> {
@@ -206,7 +217,10 @@ final class RedisStore implements FilerStore {
         }
     }
 
-    /** Redis decides by its own settings ({@code appendfsync}) when it writes to disk; a client cannot ask for more. */
+    /**
+     * Does nothing. Redis syncs to disk according to its own {@code appendfsync} setting, which clients cannot
+     * override.
+     */
     @Override
     public void sync() {}
 

@@ -8,7 +8,10 @@ import dev.kelpfs.filerstore.UnlistedDirectories;
 import java.io.IOException;
 import java.util.Set;
 
-/** Opens Redis for the sections {@code redis2}, {@code redis2_sentinel}, {@code redis_cluster2} and the older {@code redis}. */
+/**
+ * Opens Redis for the {@code redis2}, {@code redis2_sentinel} and {@code redis_cluster2} sections and the older
+ * {@code redis} section.
+ */
 public final class RedisStoreProvider implements FilerStoreProvider {
     @Override
     public Set<String> types() {

@@ -21,15 +21,17 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Makes changes in transactions, one at a time, and only while no other filer does. The key {@code kelp.filer} holds a random text of
- * the filer that began to write last. Every transaction watches and writes this key. So Redis discards a transaction that arrives after its
- * sender has given it up and sent others, and a filer notices with its next change that another one has taken its place.
+ * Applies changes as serialized transactions, fenced against other filers. The key {@code kelp.filer} holds the random
+ * id of the filer that most recently started writing, and every transaction watches and writes it. Redis therefore
+ * discards a transaction that arrives after its sender abandoned it and sent others, and a filer detects on its next
+ * change that another has taken over.
  */
 final class RedisTransactions {
     private static final int OWNER_BYTES = 16;
     /**
-     * Makes commands as a whole, also if the server has no memory for them. The key is that of the owner. Arguments: who that has to be,
-     * or nothing; for each command how many words it has, then these. Versions before 7 refuse it.
+     * Script that runs commands atomically even if the server is out of memory. Its key is the owner key. Its arguments
+     * are the expected owner (or empty), then each command's word count followed by its words. Requires Redis 7 or
+     * later.
      */
     private static final byte[] BEYOND_MEMORY = """
             #!lua flags=allow-oom
@@ -42,17 +44,20 @@ final class RedisTransactions {
             end
             return 1""".getBytes(US_ASCII);
     private static final byte[] ANYBODY = {};
-    /** For so long, a connection that answered counts as whole: no server starts anew in less time. */
+    /** How long a connection that just responded is assumed healthy. No server restarts faster than this. */
     private static final Duration FRESH = Duration.ofMillis(10);
 
     private final RedisConnections connections;
     private final Ticker ticker = Ticker.system();
     private final byte[] ownerKey;
     private byte[] owner = newOwner();
-    /** Who wrote before; found again if the server was restored from a copy that is older than this filer's first change. */
+    /**
+     * The previous owner, which reappears if the server is restored from a backup that predates this filer's first
+     * change.
+     */
     private Optional<byte[]> previous = Optional.empty();
     private boolean hasBegun;
-    /** Watches the key since the last transaction; null if that failed. */
+    /** A connection that has been watching the key since the last transaction, or null if that failed. */
     private @Nullable Connection ready;
     private long readyNanos;
 
@@ -106,10 +111,10 @@ final class RedisTransactions {
     }
 
     /**
-     * Makes changes as a whole.
+     * Applies changes atomically.
      *
-     * @param isNeeded whether they are made also if the server is full
-     * @throws IOException if it failed; whether the changes were made is then unknown, but never only some of them
+     * @param allowOom whether to apply them even if the server is full
+     * @throws IOException on failure; the outcome is then unknown, but the changes are never partially applied
      */
     void run(List<CommandArguments> commands, boolean isNeeded) throws IOException {
         if (!hasBegun) begin();
@@ -128,12 +133,15 @@ final class RedisTransactions {
         }
     }
 
-    /** A full server refuses every command of a transaction, deletions too, but not a script. */
+    /**
+     * Runs the commands as a script. A full server rejects every command in a transaction, even deletes, but accepts
+     * the script.
+     */
     private void runBeyondMemory(List<CommandArguments> commands) {
         try (Connection connection = connections.connection()) {
             if (ask(connection, beyondMemory(owner, commands)).equals(0L)) throw lost();
         } catch (JedisConnectionException unknown) {
-            // If it arrives late, after others, it finds another owner.
+            // Change the owner id, so that the script fails if it arrives late, after other transactions.
             previous = Optional.of(owner);
             owner = newOwner();
             throw unknown;
@@ -147,7 +155,7 @@ final class RedisTransactions {
             connection.sendCommand(Command.MULTI);
             commands.forEach(connection::sendCommand);
             connection.sendCommand(Command.EXEC);
-            // Saves the next transaction a round trip.
+            // Saves a round trip in the next transaction.
             watch(connection);
             List<Object> answers = connection.getMany(commands.size() + 4);
             List<Object> made = answers.subList(0, commands.size() + 2);
@@ -169,7 +177,9 @@ final class RedisTransactions {
         }
     }
 
-    /** A connection on which nobody has taken the place of this filer until its next transaction ends. */
+    /**
+     * Returns a connection that is watching the owner key, so its next transaction fails if another filer takes over.
+     */
     private Connection next() throws IOException {
         Connection last = ready;
         ready = null;
@@ -178,15 +188,15 @@ final class RedisTransactions {
             try {
                 if (isOwner(last)) return last;
             } catch (JedisException broken) {
-                // The server may have been started anew.
+                // The server may have restarted.
             }
             drop(last);
         }
-        // Nothing is sent before the key is watched, so until then another connection can be tried.
+        // Nothing is sent until the key is watched, so it is safe to retry on another connection until then.
         return connections.repeating(this::watching);
     }
 
-    /** Others must not get a connection that watches the key. */
+    /** Discards a connection, so that one watching the key is never returned to the pool. */
     private static void drop(Connection connection) {
         connection.setBroken();
         connection.close();
@@ -225,7 +235,7 @@ final class RedisTransactions {
         return found instanceof byte[] now && Arrays.equals(now, owner);
     }
 
-    /** Ends the connection that it keeps. */
+    /** Closes the retained connection. */
     void close() {
         if (ready != null) drop(ready);
         ready = null;

@@ -1,6 +1,5 @@
 /**
- * Stores the entries of a filer, its files and directories without their data, in Redis or Valkey: one server, a master found by
- * sentinels, or a cluster.
+ * Stores a filer's metadata in Redis or Valkey: a single server, a master discovered through sentinels, or a cluster.
  */
 @NullMarked
 package dev.kelpfs.filerstore.redis;

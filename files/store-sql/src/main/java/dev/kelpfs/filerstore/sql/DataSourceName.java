@@ -6,12 +6,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The address of a MySQL server as Go's driver has it, {@code user:password@tcp(host:port)/database?tls=true}. What else is behind the
- * question mark tunes that driver.
+ * A MySQL address in the Go driver's format, {@code user:password@tcp(host:port)/database?tls=true}. Any other query
+ * parameters only tune that driver.
  *
  * <p>Source: https://github.com/go-sql-driver/mysql#dsn-data-source-name
  *
- * @param tls value of that parameter; empty if there is none
+ * @param tls the value of that parameter, or empty if absent
  */
 record DataSourceName(String user, String password, String host, int port, String database, String tls) {
     private static final Pattern FORM = Pattern.compile("(?:(.*)@)?(?:tcp)?(?:\\((.*)\\))?/([^/?]*)(?:\\?(.*))?");
@@ -19,7 +19,7 @@ record DataSourceName(String user, String password, String host, int port, Strin
     private static final Pattern PORT = Pattern.compile(":([0-9]{1,5})$");
     private static final int USUAL_PORT = 3306;
 
-    /** Which part could not be read is not shown, because there is a password in it. */
+    /** Parses a DSN. Errors do not show the invalid part, because the DSN contains a password. */
     static DataSourceName parse(String text) throws ConfigurationException {
         Matcher form = FORM.matcher(text);
         if (!form.matches()) {

@@ -1,11 +1,14 @@
 package dev.kelpfs.filerstore.sql;
 
-/** What differs between databases. The columns are those of SeaweedFS. Source: docs/protocol/filer.md, Stored entries. */
+/**
+ * The SQL that differs between databases. The columns match SeaweedFS's. Source: docs/protocol/filer.md, Stored
+ * entries.
+ */
 enum Dialect {
     POSTGRES("org.postgresql.Driver", '"',
             "dirhash BIGINT, name VARCHAR(65535) COLLATE \"C\", directory VARCHAR(65535), meta bytea, PRIMARY KEY (dirhash, name)", "",
             "ON CONFLICT (dirhash, name) DO UPDATE SET directory = EXCLUDED.directory, meta = EXCLUDED.meta"),
-    /** Names are compared without padding, or {@code a} and {@code a} with a space after it would be one. */
+    /** Names are compared without padding; otherwise {@code a} with and without a trailing space would be equal. */
     MYSQL("org.mariadb.jdbc.Driver", '`',
             "dirhash BIGINT NOT NULL, name VARCHAR(766) NOT NULL, directory TEXT NOT NULL, meta LONGBLOB, PRIMARY KEY (dirhash, name)",
             " DEFAULT CHARSET = utf8mb4 COLLATE = ",
@@ -32,19 +35,27 @@ enum Dialect {
         return driver;
     }
 
-    /** @param table without quotes; names of buckets hold none */
+    /**
+     * Quotes a table name.
+     *
+     * @param table the unquoted name; bucket names contain no quotes
+     */
     String quoted(String table) {
         return quote + table + quote;
     }
 
-    /** @param collation of names, for databases that need one */
+    /**
+     * Returns the statement that creates a table.
+     *
+     * @param collation the collation for names, for databases that need one
+     */
     String create(String table, String collation) {
         return "CREATE TABLE IF NOT EXISTS " + quoted(table) + " (" + columns + ")" + tableOptions + (this == MYSQL ? collation : "");
     }
 
     /**
-     * A query with the values of rows, or nothing, in the order of three arrays: hashes, names and directories. Each is looked up by the
-     * primary key; a join could read the whole table. For PostgreSQL.
+     * Returns a PostgreSQL query that yields each row's value, or null, in the order of three arrays: hashes, names and
+     * directories. Each row is looked up by primary key, since a join could scan the whole table.
      */
     String findAll(String table) {
         return "SELECT (SELECT meta FROM " + quoted(table) + " AS stored"

@@ -9,16 +9,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Where a database is.
+ * The address of a database.
  *
- * @param url for its driver
- * @param options for its driver; not part of the URL, because not every driver decodes what is escaped there
- * @param place for people
+ * @param url the JDBC URL
+ * @param options driver options, kept out of the URL because not every driver decodes escapes there
+ * @param description a human-readable description
  */
 record SqlAddress(String url, String user, String password, Map<String, String> options, String place) {
     private static final int MOST_PORTS = 65535;
 
-    /** The file of an SQLite database. */
+    /** Returns the file of an SQLite database. */
     static String sqliteFile(StoreSettings settings) throws ConfigurationException {
         return settings.text("dbFile", "./filer.db");
     }

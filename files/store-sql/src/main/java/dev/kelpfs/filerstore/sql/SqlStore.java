@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Rows in tables of an SQL database. The value of a key is a row of {@code filemeta}, too: its directory is the beginning of the key in
- * Base64, its name the rest. Source: docs/protocol/filer.md, Stored entries.
+ * Stores rows in the tables of an SQL database. A key-value pair is also a row in {@code filemeta}: its directory is
+ * the start of the key in Base64, and its name is the rest. Source: docs/protocol/filer.md, Stored entries.
  */
 final class SqlStore implements FilerStore {
     private static final int MOST_TOGETHER = 50_000;
@@ -40,10 +40,10 @@ final class SqlStore implements FilerStore {
     private final String place;
     private final Dialect dialect;
     private final Tables tables;
-    /** Reads of single rows, by table. */
+    /** Batchers for single-row reads, by table. */
     private final Map<String, GroupedReads<RowPlace>> reads = new ConcurrentHashMap<>();
 
-    /** A row of a table. */
+    /** The key of a row in a table. */
     private record RowPlace(long hash, String directory, String name) {}
 
     private SqlStore(HikariDataSource connections, String place, Dialect dialect, Tables tables) {
@@ -53,7 +53,7 @@ final class SqlStore implements FilerStore {
         this.tables = tables;
     }
 
-    /** Creates the main table if it is missing. */
+    /** Opens the store, creating the main table if it is missing. */
     static SqlStore open(HikariDataSource connections, String place, Tables tables) throws IOException {
         SqlStore store = new SqlStore(connections, place, tables.dialect(), tables);
         try {
@@ -212,7 +212,7 @@ final class SqlStore implements FilerStore {
             case RowChange.Delete delete -> {
                 Tables.Place at = tables.place(delete.directory());
                 Optional<Tables.Table> table = tables.find(connection, at.table());
-                // A padded name would delete the one without spaces.
+                // With a padding collation, this would delete the name without trailing spaces.
                 if (table.isEmpty() || !table.get().canHold(delete.name())) return;
                 delete(at.table(), statements).add(new Object[] {hash(at.directory()), delete.name(), at.directory()});
             }
@@ -239,7 +239,7 @@ final class SqlStore implements FilerStore {
                 "DELETE FROM " + dialect.quoted(table) + " WHERE dirhash = ? AND name = ? AND directory = ?", missing -> new ArrayList<>());
     }
 
-    /** Tables of SeaweedFS in MySQL pad names with spaces before they compare them. */
+    /** Checks that the table can store a name. SeaweedFS's MySQL tables pad names with spaces before comparing them. */
     private static void requireName(Tables.Table table, String name) throws SQLException {
         if (table.canHold(name)) return;
         throw new SQLException("table " + table.name() + " cannot distinguish names that end with a space or contain control characters, such as \"" + name + "\". Run: ALTER TABLE `" + table.name() + "` MODIFY name VARCHAR(766) COLLATE utf8mb4_nopad_bin NOT NULL; (MySQL: utf8mb4_0900_bin)");
@@ -272,7 +272,9 @@ final class SqlStore implements FilerStore {
                 : Base64.getEncoder().encodeToString(Arrays.copyOfRange(key, KEY_BYTES_IN_DIRECTORY, key.length));
     }
 
-    /** A commit is written to disk before it is acknowledged, unless the server is told otherwise. */
+    /**
+     * Does nothing, because commits reach disk before they are acknowledged, unless the server is configured otherwise.
+     */
     @Override
     public void sync() {}
 

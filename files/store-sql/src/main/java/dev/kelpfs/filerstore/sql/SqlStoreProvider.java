@@ -12,8 +12,8 @@ import java.io.IOException;
 import java.util.Set;
 
 /**
- * Opens the databases of the sections {@code postgres}, {@code postgres2}, {@code mysql}, {@code mysql2} and {@code sqlite}. Those with a
- * 2, and SQLite, have a table for each bucket.
+ * Opens the databases for the {@code postgres}, {@code postgres2}, {@code mysql}, {@code mysql2} and {@code sqlite}
+ * sections. SQLite and the variants ending in 2 use one table per bucket.
  */
 public final class SqlStoreProvider implements FilerStoreProvider {
     private static final long CONNECT_MILLIS = 5000;
@@ -60,12 +60,13 @@ public final class SqlStoreProvider implements FilerStoreProvider {
     }
 
     /**
-     * Creates the file of a new database for the user of this process only, where the system knows users: names hold the keys of encrypted
-     * files and the secrets of gateways. SQLite gives the same permissions to the files that it creates beside it.
+     * Creates a new database file accessible only to this process's user, where the OS supports that, because the
+     * metadata contains file encryption keys and gateway secrets. SQLite gives its auxiliary files the same
+     * permissions.
      */
     private static void createPrivate(File file) throws IOException {
         File directory = file.getAbsoluteFile().getParentFile();
-        // SQLite says better what is wrong with the directory.
+        // Let SQLite report directory problems, since its error is more informative.
         if (!directory.isDirectory() || !directory.canWrite() || !file.createNewFile()) return;
         if (file.setReadable(false, false)) file.setReadable(true, true);
         if (file.setWritable(false, false)) file.setWritable(true, true);

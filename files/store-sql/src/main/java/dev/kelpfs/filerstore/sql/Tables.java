@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
- * The tables of one database: {@code filemeta}, and one named as the bucket for what lies in a bucket. In the table of a bucket the
- * directories are relative to it. Safe for all threads.
+ * The tables of one database: {@code filemeta}, plus one per bucket, named after it. Directories in a bucket's table
+ * are relative to the bucket. Thread-safe.
  */
 final class Tables {
     static final String MAIN = "filemeta";
@@ -21,13 +21,13 @@ final class Tables {
     private static final Set<String> ORDERED_BY_BYTES = Set.of("c", "posix", "c.utf-8", "c.utf8", "ucs_basic");
 
     /**
-     * One table.
+     * The properties of one table.
      *
-     * @param isOrdered whether names are in the order of their bytes by themselves
-     * @param isPadded whether spaces at the end of a name do not count
+     * @param isOrdered whether its collation sorts names in byte order
+     * @param isPadded whether trailing spaces in names are ignored
      */
     record Table(String name, boolean isOrdered, boolean isPadded) {
-        /** Whether it keeps that name apart from all others, and in its place. */
+        /** Returns whether the table's collation keeps this name unique and correctly ordered. */
         boolean canHold(String text) {
             return !isPadded || (!text.endsWith(" ") && text.chars().noneMatch(letter -> letter < ' '));
         }
@@ -37,7 +37,7 @@ final class Tables {
         return dialect;
     }
 
-    /** A directory as its table has it. */
+    /** A directory as addressed within its table. */
     record Place(String table, String directory) {}
 
     private final Dialect dialect;
@@ -46,8 +46,11 @@ final class Tables {
     private final Map<String, Table> known = new ConcurrentHashMap<>();
 
     /**
-     * @param buckets the directory whose directories have tables of their own; empty for none
-     * @param statement with {@code %s} or {@code %[1]s} for the name, by which tables are made; empty for the usual one
+     * Creates the table registry.
+     *
+     * @param buckets the directory whose subdirectories get dedicated tables; empty for none
+     * @param statement the statement that creates tables, with {@code %s} or {@code %[1]s} for the name; empty for the
+     *     default
      */
     Tables(Dialect dialect, String buckets, String statement) {
         this.statement = statement;
@@ -63,7 +66,7 @@ final class Tables {
         return hasTable(bucket) ? new Place(bucket, slash < 0 ? "/" : below.substring(slash)) : new Place(MAIN, directory);
     }
 
-    /** Whether that entry is a bucket with a table. */
+    /** Returns whether the entry is a bucket with its own table. */
     boolean isBucket(String directory, String name) {
         return !buckets.isEmpty() && directory.equals(buckets) && hasTable(name);
     }
@@ -72,7 +75,7 @@ final class Tables {
         return BUCKET.matcher(bucket).matches() && !bucket.equals(MAIN);
     }
 
-    /** The table, if it is there. */
+    /** Returns the table if it exists. */
     Optional<Table> find(Connection connection, String name) throws SQLException {
         Table table = known.get(name);
         if (table != null) return Optional.of(table);
@@ -84,7 +87,8 @@ final class Tables {
     Table make(Connection connection, String name) throws SQLException {
         Optional<Table> found = find(connection, name);
         if (found.isPresent()) return found.get();
-        // MariaDB has the first one, MySQL the second one from 8.0.17 on. Without them, names cannot end in spaces.
+        // MariaDB has the first collation, and MySQL 8.0.17 or later the second. Without either, names cannot end in
+        // spaces.
         String collation = dialect != Dialect.MYSQL ? "" : text(connection, """
                 SELECT collation_name FROM information_schema.collations
                 WHERE collation_name IN ('utf8mb4_nopad_bin', 'utf8mb4_0900_bin') ORDER BY 1 DESC""").orElse("utf8mb4_bin");
@@ -95,7 +99,7 @@ final class Tables {
         return find(connection, name).orElseThrow(() -> new SQLException("table " + name + " is missing after creation"));
     }
 
-    /** Removes the table of a deleted bucket, unless something is in it. */
+    /** Drops the table of a deleted bucket if it is empty. */
     void dropIfEmpty(Connection connection, String name) throws SQLException {
         if (find(connection, name).isEmpty()) return;
         if (text(connection, "SELECT name FROM " + dialect.quoted(name) + " LIMIT 1").isPresent()) return;

@@ -1,7 +1,4 @@
-/**
- * Stores the entries of a filer, its files and directories without their data, in PostgreSQL, MySQL, MariaDB or SQLite, in one table or
- * with a table for each bucket.
- */
+/** Stores a filer's metadata in PostgreSQL, MySQL, MariaDB or SQLite, in a single table or one table per bucket. */
 @NullMarked
 package dev.kelpfs.filerstore.sql;
 

@@ -33,7 +33,7 @@ import org.apache.hadoop.fs.contract.AbstractFSContract;
 import org.apache.hadoop.fs.contract.ContractTestUtils;
 import org.junit.jupiter.api.Test;
 
-/** Hadoop's contract tests for file systems, one nested class for each of them. docs/hadoop.md tells how to run them. */
+/** Hadoop's file system contract tests, with one nested class per contract. docs/hadoop.md explains how to run them. */
 final class HadoopContractTest {
     private HadoopContractTest() {}
 
@@ -43,7 +43,9 @@ final class HadoopContractTest {
             return new KelpContract(configuration);
         }
 
-        /** Hadoop expects that the writer continues in the renamed file. Here its next write fails, as HBase requires. */
+        /**
+         * Hadoop expects the writer to continue in the renamed file. In Kelp its next write fails, as HBase requires.
+         */
         @Test
         @Override
         public void testRenameFileBeingAppended() throws Exception {

@@ -7,7 +7,7 @@ import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.contract.AbstractFSContract;
 
-/** Runs Hadoop's tests on the filer given by the system property {@code kelp.filer} as {@code host:port}. */
+/** Runs Hadoop's tests against the filer whose {@code host:port} is in the {@code kelp.filer} system property. */
 final class KelpContract extends AbstractFSContract {
     static final URI ADDRESS = URI.create("seaweedfs://" + System.getProperty("kelp.filer"));
 

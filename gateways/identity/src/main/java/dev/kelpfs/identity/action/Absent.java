@@ -5,13 +5,17 @@ import dev.kelpfs.identity.protocol.ResponseDocument;
 import java.util.List;
 
 /**
- * Parts of users and roles that AWS has and Kelp does not. Tools list them before they delete a user. The response is an empty list, which
- * is true; an error would stop the tools.
+ * Handles the user and role features that AWS has but Kelp does not. Tools list them before deleting a user, so the
+ * response is an empty list, which is accurate; an error would stop those tools.
  */
 final class Absent {
     private Absent() {}
 
-    /** A list without members. @param element of the list in the answer */
+    /**
+     * Writes an empty list.
+     *
+     * @param element the name of the list element in the response
+     */
     static void list(ResponseDocument answer, String element) {
         answer.texts(element, List.of()).text("IsTruncated", false);
     }

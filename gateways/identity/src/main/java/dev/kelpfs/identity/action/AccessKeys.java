@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The access keys of users. A secret is shown once, to who makes the key. */
+/** Manages user access keys. A secret is shown only once, to the caller that creates the key. */
 final class AccessKeys {
     static final int MOST = 2;
     private static final String ACTIVE = "Active";
@@ -67,7 +67,7 @@ final class AccessKeys {
                         user.details().getKeysOrDefault(key.getAccessKey(), user.details().getCreated())))));
     }
 
-    /** To the minute. It tells the key of a user from one that nobody needs any more. */
+    /** Reports when a key was last used, to the minute, which helps identify keys that are no longer needed. */
     void lastUsed(Call call, ResponseDocument answer) throws IOException {
         String id = call.form().required("AccessKeyId");
         String user = identities.latest().holderOf(id).map(holder -> AccountName.of(holder.identity().name()))
@@ -90,7 +90,11 @@ final class AccessKeys {
         change(call, key -> List.of());
     }
 
-    /** @param change what is left of the key that the call names */
+    /**
+     * Updates or removes the key named in the call.
+     *
+     * @param change returns the key's replacement, or an empty list to delete it
+     */
     private void change(Call call, Function<Credential, List<Credential>> change) throws IOException {
         String name = Users.name(call);
         String id = call.form().required("AccessKeyId");

@@ -17,19 +17,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The actions of IAM and STS for one account, by their names. Safe for all threads. */
+/** The IAM and STS actions of one account, keyed by action name. Thread-safe. */
 final class AccountActions {
     private final IamFiles files;
     private final Map<String, Action> ofIam;
     private final Map<String, Action> ofSts;
 
-    /** Runs an action whose caller may do it. */
+    /** Runs an action that has already been authorized. */
     @FunctionalInterface
     interface Action {
         void run(Call call, ResponseDocument answer) throws IOException;
     }
 
-    /** What the actions of all accounts share. @param kinds and tokens as for {@link IamApi} */
+    /**
+     * Dependencies shared by the actions of all accounts.
+     *
+     * @param kinds see {@link IamApi}
+     * @param tokens see {@link IamApi}
+     */
     record Common(
             StoredIdentities identities, InstantSource clock, NewKeys newKeys, Function<String, Optional<ActionKind>> kinds,
             ProviderTokens tokens) {}

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Everything that an account has in IAM, in one list: users, groups, roles and policies, each with what belongs to it. Tools that check
- * rights as a whole ask for it.
+ * Implements GetAccountAuthorizationDetails, which lists all users, groups, roles and policies of an account with their
+ * details. Used by tools that audit permissions.
  */
 record AccountDetails(IamFiles files, Users users, Groups groups, Roles roles, ManagedPolicies policies) {
     private static final String USERS = "UserDetailList";
@@ -31,14 +31,14 @@ record AccountDetails(IamFiles files, Users users, Groups groups, Roles roles, M
     private static final List<String> FILTERS = List.of("User", "Group", "Role", "LocalManagedPolicy", "AWSManagedPolicy");
 
     /**
-     * A member of one of the lists.
+     * An element of one of the result lists.
      *
-     * @param filter with which callers ask for its kind
-     * @param place in the order of all pages
+     * @param filter the {@code Filter} value that selects this kind of item
+     * @param sortKey the item's position across all pages
      */
     private record Item(String list, String filter, String place, Consumer<ResponseDocument> content) {}
 
-    /** All records, of which a page shows a part. */
+    /** All records of the account; each page returns a subset. */
     private record Account(
             List<StoredRecord<Identity>> users, List<StoredRecord<Group>> groups, List<StoredRecord<IamRole>> roles,
             List<StoredRecord<Policy>> policies, Map<String, Map<String, String>> inlineOfUsers,
@@ -123,7 +123,11 @@ record AccountDetails(IamFiles files, Users users, Groups groups, Roles roles, M
                 .text("PolicyName", policy.getKey()).text(PolicyText.DOCUMENT, PolicyText.encoded(policy.getValue())));
     }
 
-    /** One that is gone has no effect any more. @param arns by the names that holders have */
+    /**
+     * Writes the attached policies, skipping deleted ones, which no longer have any effect.
+     *
+     * @param arns policy ARNs, keyed by the name stored in the holder's record
+     */
     private static void writeAttached(ResponseDocument answer, List<String> names, Map<String, String> arns) {
         answer.list("AttachedManagedPolicies", names.stream().filter(arns::containsKey).toList(), (member, name) -> member
                 .text("PolicyName", name.substring(name.lastIndexOf('/') + 1)).text("PolicyArn", arns.getOrDefault(name, "")));

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How many users, groups, roles and policies an account has, and how many it can have. */
+/** Implements GetAccountSummary: an account's user, group, role and policy counts, and their quotas. */
 record AccountSummary(IamFiles files) {
-    /** The common account has no limit; tools want a number. */
+    /** Quota reported for the shared account, which has no limit; tools expect a number. */
     private static final int MANY = 100_000;
     private static final Map<String, Integer> LIMITS = Map.of(
             "AccessKeysPerUserQuota", AccessKeys.MOST, "GroupsPerUserQuota", Groups.MOST_OF_USER,

@@ -10,7 +10,10 @@ import dev.kelpfs.identity.stored.StoredRecord;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The names of records of one account in policies and answers: {@code arn:aws:iam::000000000000:user/path/name}. Pure. */
+/**
+ * Builds and parses the ARNs of one account's records, such as {@code arn:aws:iam::000000000000:user/path/name}. Has no
+ * side effects.
+ */
 record Arns(IamAccount account) {
     private static final Pattern ARN = Pattern.compile("arn:aws:iam::([A-Z0-9]*):([a-z-]+)/(.+)");
 
@@ -18,24 +21,34 @@ record Arns(IamAccount account) {
         return of(kind, record.details().getPath(), record.name());
     }
 
-    /** @param path with a slash at both ends */
+    /**
+     * Returns the ARN for a record name.
+     *
+     * @param path the IAM path, with a leading and a trailing slash
+     */
     String of(RecordKind<?> kind, String path, String name) {
         String start = "arn:aws:iam::" + account.number() + ":";
         return name.equals(AccountName.ROOT) ? start + "root" : start + kind.word() + path + name;
     }
 
-    /** The name of the record with an ARN. @throws dev.kelpfs.identity.protocol.IamException ValidationError if it is of no such record */
+    /**
+     * Extracts the record name from an ARN.
+     *
+     * @throws dev.kelpfs.identity.protocol.IamException ValidationError if the ARN does not denote a record of this
+     *     kind in this account
+     */
     String name(RecordKind<?> kind, String arn) {
         Matcher parts = ARN.matcher(arn);
         if (parts.matches() && account.isOwn(parts.group(1)) && parts.group(2).equals(kind.word())) {
             String name = kind == RecordKind.PROVIDERS ? parts.group(3) : parts.group(3).substring(parts.group(3).lastIndexOf('/') + 1);
-            // In the common account, a name that begins with a number would be that of a record of another one.
+            // In the shared account, a name that starts with an account number would resolve to another account's
+            // record.
             if (account.holds(AccountName.of(account.stored(name)))) return name;
         }
         throw IamError.VALIDATION_ERROR.failure("expected " + of(kind, "/", "<name>") + ", got \"" + arn + "\"");
     }
 
-    /** What records have in place of the ARN of a policy: its name, or the ARN itself of a built-in one. */
+    /** Returns the name by which records refer to a policy: its plain name, or the full ARN for a built-in policy. */
     String policyName(String arn) {
         if (BuiltInPolicies.ALL.containsKey(arn)) return arn;
         if (arn.startsWith(BuiltInPolicies.PREFIX)) {

@@ -12,20 +12,20 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * A call of IAM or STS.
+ * An IAM or STS API call.
  *
- * @param signer who has signed it
- * @param keys the condition keys of the HTTP request, by their names in lower case
+ * @param signer the caller that signed the request
+ * @param keys the condition keys of the HTTP request, looked up by lowercase name
  */
 public record Call(Service service, String action, CallParameters form, Signer signer, Function<String, List<String>> keys) {
     private static final String REQUEST_TAG = "aws:requesttag/";
 
     /**
-     * Who has signed a call.
+     * The caller that signed a request.
      *
-     * @param identity somebody without any rights if nobody has signed it
-     * @param accessKeyId empty for none
-     * @param sessionToken empty for none
+     * @param identity the caller; an identity without permissions if the request is unsigned
+     * @param accessKeyId empty if there is none
+     * @param sessionToken empty if there is none
      */
     public record Signer(Identity identity, String accessKeyId, String sessionToken, boolean isAnonymous) {}
 
@@ -45,19 +45,23 @@ public record Call(Service service, String action, CallParameters form, Signer s
         return signer.isAnonymous();
     }
 
-    /** The name of the calling user within its account. */
+    /** Returns the calling user's name within its account. */
     String userName() {
         return AccountName.of(caller().name()).name();
     }
 
-    /** The same call with another value of a parameter. */
+    /** Returns a copy of this call with one parameter replaced. */
     Call with(String parameter, String value) {
         Map<String, String> all = new HashMap<>(form.parameters());
         all.put(parameter, value);
         return new Call(service, action, new CallParameters(all), signer, keys);
     }
 
-    /** The values of a condition key. @param key in lower case */
+    /**
+     * Returns the values of a condition key.
+     *
+     * @param key the key, in lowercase
+     */
     List<String> values(String key) {
         Principal principal = caller().principal();
         List<String> ofCaller = principal.keys().get(key);

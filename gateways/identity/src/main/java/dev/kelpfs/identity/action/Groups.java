@@ -16,7 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 
-/** Groups and their members. */
+/** IAM actions on groups and group membership. */
 final class Groups {
     static final int NAME_CHARACTERS = 128;
     static final String NAME = "GroupName";

@@ -21,20 +21,23 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The policies of users, of groups or of roles: those that are attached, and those that belong to one of them alone. The actions are
- * the same for all three.
+ * IAM actions on the attached and inline policies of users, groups or roles. The actions are the same for all three.
  */
 final class HeldPolicies<M extends Message> {
     static final int MOST_ATTACHED = 10;
     private static final int POLICY_NAME_CHARACTERS = 128;
     private static final String POLICY = "PolicyName";
 
-    /** @param mostInlineCharacters of all inline policies of one holder */
+    /**
+     * Describes one type of policy holder.
+     *
+     * @param maxInlineLength limit on the combined length of a holder's inline policies, in characters
+     */
     private record Place<M extends Message>(
             RecordKind<M> kind, String parameter, int nameCharacters, int mostInlineCharacters, Function<M, List<String>> attached,
             BiFunction<M, List<String>, M> withAttached) {}
 
-    /** Where inline policies are. */
+    /** Storage for inline policies. */
     private interface Inline<M extends Message> {
         Map<String, String> read(IamFiles.Transaction transaction, StoredRecord<M> holder) throws IOException;
 
@@ -135,7 +138,7 @@ final class HeldPolicies<M extends Message> {
         Map<String, String> arns = new LinkedHashMap<>();
         for (String name : place.attached.apply(holder.record())) {
             Optional<String> arn = ManagedPolicies.arn(files, name);
-            // One that is gone has no effect any more.
+            // Skip deleted policies; they no longer have any effect.
             if (arn.isEmpty() || !arn.get().startsWith(ManagedPolicies.path(arn.get(), call.form().text("PathPrefix")))) continue;
             names.add(name);
             arns.put(name, arn.get());

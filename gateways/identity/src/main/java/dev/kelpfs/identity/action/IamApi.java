@@ -31,12 +31,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Answers the calls of IAM and STS: finds the action, decides whether the caller may do it, and runs it. Safe for all threads.
+ * Handles IAM and STS calls: looks up the action, authorizes the caller and runs the action. Thread-safe.
  *
  * <p>Source: docs/protocol/iam.md, Actions.
  */
 public final class IamApi {
-    /** What every user may ask about itself. */
+    /** Actions that every user may call on itself. */
     private static final Set<String> ABOUT_ONESELF = Set.of(
             "GetUser", "ListAccessKeys", "ListUserPolicies", "ListAttachedUserPolicies", "ListGroupsForUser");
     private static final List<String> READING = List.of("Get", "List", "Simulate");
@@ -48,22 +48,24 @@ public final class IamApi {
     private final FileTree tree;
     private final AccountActions.Common common;
     private final boolean isReadOnly;
-    /** One for each account that somebody has called from. */
+    /** Created on the first call from each account. */
     private final Map<IamAccount, AccountActions> byAccount = new ConcurrentHashMap<>();
 
-    /** What a gateway offers. */
+    /** The level of IAM access that a gateway exposes. */
     public enum Access {
-        /** Everything, to who has the rights. */
+        /** All actions, subject to the caller's permissions. */
         CHANGES,
-        /** Sessions, and what changes no users and policies. */
+        /** Sessions, and actions that do not modify users or policies. */
         READS,
         NONE
     }
 
     /**
-     * @param isReadOnly whether actions that change something are refused
-     * @param kinds finds which of the actions of identities an action of policies is, such as Read for {@code s3:GetObject}
-     * @param tokens checks those of identity providers
+     * Creates the API.
+     *
+     * @param isReadOnly whether mutating actions are denied
+     * @param kinds maps a policy action to the corresponding identity action, such as {@code s3:GetObject} to Read
+     * @param tokens verifies tokens issued by identity providers
      */
     public IamApi(
             FileTree tree, StoredIdentities identities, InstantSource clock, RandomGenerator random, boolean isReadOnly,
@@ -80,16 +82,16 @@ public final class IamApi {
 
     private IamAccount account(Call call) {
         if (!call.action().equals("AssumeRoleWithWebIdentity")) return IamAccount.of(call.caller());
-        // Nobody has signed it, so the account is that of the role.
+        // The call is unsigned, so use the role's account.
         String[] role = call.form().text("RoleArn").split(":", 6);
         return role.length == 6 && common.identities().get().isSeparate(role[4]) ? IamAccount.separate(role[4]) : IamAccount.COMMON;
     }
 
     /**
-     * Runs a call.
+     * Executes a call.
      *
-     * @return the document of the answer
-     * @throws dev.kelpfs.identity.protocol.IamException if it is refused
+     * @return the response document
+     * @throws dev.kelpfs.identity.protocol.IamException if the call is rejected
      */
     public String respond(Call received, String requestId) throws IOException {
         AccountActions ofAccount = of(received);
@@ -110,8 +112,9 @@ public final class IamApi {
     }
 
     /**
-     * The same call with names and ARNs as records have them, because policies are asked for these. Names are found in any case, and
-     * policies by the last part of an ARN, whatever its path says.
+     * Returns the call with names and ARNs in their stored form, which is what policies must be evaluated against. This
+     * matters because names are looked up case-insensitively, and policies by the last segment of the ARN regardless of
+     * its path.
      */
     private static Call asStored(Call call, IamFiles files) throws IOException {
         if (call.isAnonymous()) return call;
@@ -147,7 +150,10 @@ public final class IamApi {
                 + " on resource: " + resource + (isOfUser ? ", because GetSessionToken credentials cannot call IAM" : ""));
     }
 
-    /** Policies can name what is in the common account with and without its number, as those of Ceph do. */
+    /**
+     * Evaluates the caller's policies. As in Ceph, a policy may refer to resources in the shared account with or
+     * without the account number.
+     */
     private static Decision decide(Call call, String resource) {
         String number = "arn:aws:iam::" + Principal.DEFAULT_ACCOUNT + ":";
         Set<Decision> decisions = Stream.of(
@@ -157,7 +163,7 @@ public final class IamApi {
         return decisions.contains(Decision.DENY) ? Decision.DENY : decisions.contains(Decision.ALLOW) ? Decision.ALLOW : Decision.NONE;
     }
 
-    /** The ARN of what a call is about. */
+    /** Returns the ARN of the resource that a call targets. */
     private static String resource(Call call, IamFiles files) throws IOException {
         String action = call.action();
         if (call.form().has(POLICY) && action.contains("Policy") && !action.startsWith("Attach") && !action.startsWith("Detach")) {
@@ -172,7 +178,7 @@ public final class IamApi {
         }
         if (call.form().has("PolicySourceArn")) return call.form().text("PolicySourceArn");
         if (action.equals("CreatePolicy")) return resource(call, files, RecordKind.POLICIES, "PolicyName", Groups.NAME_CHARACTERS);
-        // Else who may manage only oneself would be told about everybody.
+        // Otherwise a user that may only manage itself could read information about all users.
         boolean isAboutAll = action.startsWith("List") || action.startsWith("GetAccount") || action.startsWith("Simulate");
         return call.caller().principal().isUser() && !isAboutAll ? call.caller().principal().arn() : "*";
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** The tags of users, roles, policies and sessions. Keys differ by more than their case. Pure. */
+/** Tags on users, roles, policies and sessions. Keys are case-insensitive. Stateless. */
 final class IamTags {
     private static final int MOST = 50;
     private static final int MOST_KEY_CHARACTERS = 128;
@@ -18,7 +18,7 @@ final class IamTags {
 
     private IamTags() {}
 
-    /** Those in a request. */
+    /** Parses and validates the tags in a request. */
     static List<UserTag> of(CallParameters form) {
         List<UserTag> tags = new ArrayList<>();
         Set<String> keys = new HashSet<>();
@@ -39,7 +39,7 @@ final class IamTags {
         throw IamError.LIMIT_EXCEEDED.failure("at most " + MOST + " tags are allowed, got " + tags.size());
     }
 
-    /** The old tags with others, which replace those with the same key. */
+    /** Merges new tags into existing ones, replacing tags that have the same key. */
     static List<UserTag> with(List<UserTag> old, List<UserTag> more) {
         List<UserTag> all = new ArrayList<>(without(old, more.stream().map(UserTag::getKey).toList()));
         all.addAll(more);

@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Policies with a name of their own, which can be attached to many, and their versions. The default version is the one that counts. */
+/**
+ * IAM actions on managed policies and their versions. A managed policy can be attached to many entities; its default
+ * version is the one in effect.
+ */
 final class ManagedPolicies {
     private static final int NAME_CHARACTERS = 128;
     private static final int MOST_CHARACTERS = 6144;
@@ -41,13 +44,13 @@ final class ManagedPolicies {
         this.clock = clock;
     }
 
-    /** The ARN of a policy by the name that its holders have; empty if it is gone. */
+    /** Returns the ARN of a policy given the name stored in its holders, or empty if it has been deleted. */
     static Optional<String> arn(IamFiles files, String name) throws IOException {
         if (BuiltInPolicies.ALL.containsKey(name)) return Optional.of(name);
         return files.find(RecordKind.POLICIES, name).map(policy -> new Arns(files.account()).of(RecordKind.POLICIES, policy));
     }
 
-    /** The beginning of the ARNs of policies below a path, as it would be for this one. */
+    /** Returns the ARN prefix for policies under the path {@code prefix}, in the same account as {@code arn}. */
     static String path(String arn, String prefix) {
         return arn.substring(0, arn.indexOf(":policy") + ":policy".length()) + prefix;
     }
@@ -89,13 +92,17 @@ final class ManagedPolicies {
         return IamPolicyVersion.newBuilder().setId(FIRST).setCreated(details.getCreated()).build();
     }
 
-    /** A policy of ours, or a built-in one. */
+    /** Returns the customer managed or built-in policy that the call refers to. */
     private StoredRecord<Policy> find(Call call) throws IOException {
         String name = new Arns(files.account()).policyName(call.form().required(ARN));
         return BuiltInPolicies.ALL.containsKey(name) ? builtIn(name) : files.require(RecordKind.POLICIES, name);
     }
 
-    /** @param arn of a policy that is always there */
+    /**
+     * Returns a record for a built-in policy.
+     *
+     * @param arn the policy's ARN
+     */
     static StoredRecord<Policy> builtIn(String arn) {
         return new StoredRecord<>(arn, Policy.newBuilder().setName(arn).setContent(BuiltInPolicies.ALL.getOrDefault(arn, "")).build(),
                 IamDetails.newBuilder().setPath("/").build());
@@ -141,7 +148,11 @@ final class ManagedPolicies {
         });
     }
 
-    /** @throws dev.kelpfs.identity.protocol.IamException AccessDenied for a built-in policy, which cannot be changed */
+    /**
+     * Returns the name of the customer managed policy that the call refers to.
+     *
+     * @throws dev.kelpfs.identity.protocol.IamException AccessDenied for a built-in policy, which cannot be modified
+     */
     private String ownName(Call call) {
         String name = new Arns(files.account()).policyName(call.form().required(ARN));
         if (!BuiltInPolicies.ALL.containsKey(name)) return name;
@@ -155,7 +166,7 @@ final class ManagedPolicies {
         }
     }
 
-    /** The names of all policies that somebody has. */
+    /** Returns the names of all policies attached to a user, group or role. */
     private List<String> attached() throws IOException {
         List<String> names = new ArrayList<>();
         files.list(RecordKind.USERS, "", user -> {
@@ -234,7 +245,7 @@ final class ManagedPolicies {
                 .time("CreateDate", Instant.ofEpochSecond(version.getCreated()));
     }
 
-    /** Exchanges the document that counts for that of another version. */
+    /** Returns the policy with the given version as its default. */
     private static StoredRecord<Policy> withDefault(StoredRecord<Policy> policy, String id) {
         IamPolicyVersion old = defaultVersion(policy.details());
         if (old.getId().equals(id)) return policy;
@@ -285,7 +296,11 @@ final class ManagedPolicies {
                 Optional.of(version.getDocument()).filter(_ -> hasDocuments)));
     }
 
-    /** Writes a policy with the documents of all its versions. @param attachments how many have it */
+    /**
+     * Writes a policy, including the documents of all its versions.
+     *
+     * @param attachments the number of entities it is attached to
+     */
     void writeWhole(ResponseDocument answer, StoredRecord<Policy> policy, int attachments) {
         write(answer, arnOf(policy), policy.details(), attachments);
         writeVersions(answer, "PolicyVersionList", policy, true);

@@ -8,18 +8,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.function.Function;
 
-/** Policy documents in calls and answers. Pure. */
+/** Validates and encodes the policy documents in requests and responses. Stateless. */
 final class PolicyText {
     static final String DOCUMENT = "PolicyDocument";
 
     private PolicyText() {}
 
-    /** The document of a user, group, role or session. @throws dev.kelpfs.identity.protocol.IamException MalformedPolicyDocument */
+    /**
+     * Returns the validated policy document for a user, group, role or session.
+     *
+     * @throws dev.kelpfs.identity.protocol.IamException MalformedPolicyDocument
+     */
     static String of(CallParameters form, String parameter) {
         return checked(form.required(parameter), Policy::ofIdentity);
     }
 
-    /** The document that says who may assume a role. */
+    /** Returns a role's validated trust policy. */
     static String trust(CallParameters form, String parameter) {
         return checked(form.required(parameter), Policy::ofRole);
     }
@@ -29,7 +33,11 @@ final class PolicyText {
         return document;
     }
 
-    /** @throws dev.kelpfs.identity.protocol.IamException MalformedPolicyDocument */
+    /**
+     * Parses and validates a policy document.
+     *
+     * @throws dev.kelpfs.identity.protocol.IamException MalformedPolicyDocument
+     */
     static Policy parsed(String document, Function<String, Policy> parser) {
         try {
             Policy policy = parser.apply(document);
@@ -41,14 +49,18 @@ final class PolicyText {
         }
     }
 
-    /** Blanks do not count. @throws dev.kelpfs.identity.protocol.IamException LimitExceeded */
+    /**
+     * Checks the combined size of the documents, ignoring whitespace.
+     *
+     * @throws dev.kelpfs.identity.protocol.IamException LimitExceeded
+     */
     static void requireSize(Collection<String> documents, int mostCharacters) {
         long characters = documents.stream().flatMapToInt(String::chars).filter(character -> !Character.isWhitespace(character)).count();
         if (characters <= mostCharacters) return;
         throw IamError.LIMIT_EXCEEDED.failure("policy size is limited to " + mostCharacters + " characters, got " + characters);
     }
 
-    /** As answers have it: percent-encoded. */
+    /** Percent-encodes a document for use in a response. */
     static String encoded(String document) {
         return URLEncoder.encode(document, StandardCharsets.UTF_8).replace("+", "%20");
     }

@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Identity providers (OpenID Connect), whose tokens can be changed for sessions. */
+/** IAM actions on OpenID Connect identity providers, whose tokens can be exchanged for sessions. */
 final class Providers {
-    /** Where the public keys are, if the provider itself cannot be reached or does not say it. */
+    /** Tag with the URL of the provider's public keys, for providers that are unreachable or do not advertise it. */
     static final String KEYS_TAG = "kelp:jwks-uri";
-    /** The claim that names the policies of sessions without a role. */
+    /** Tag naming the claim that lists the policies for sessions without a role. */
     static final String POLICY_TAG = "kelp:policy-claim";
     private static final String ARN = "OpenIDConnectProviderArn";
     private static final int MOST_CHARACTERS = 200;
@@ -44,7 +44,7 @@ final class Providers {
         return new Arns(files.account()).name(RecordKind.PROVIDERS, call.form().required(ARN));
     }
 
-    /** The provider with the URL of an issuer; empty if none is registered. */
+    /** Returns the provider for an issuer URL, or empty if none is registered. */
     Optional<StoredRecord<IamProvider>> find(String issuer) throws IOException {
         String name = IdentityProvider.nameOf(issuer);
         boolean isPossible = !name.isEmpty() && name.length() <= MOST_CHARACTERS && !name.startsWith(".");
@@ -82,7 +82,7 @@ final class Providers {
 
     private static List<UserTag> checked(List<UserTag> tags) {
         for (UserTag tag : tags) {
-            // Servers behind this one do things when they are asked with a query.
+            // Reject query strings, which could trigger actions on internal servers (SSRF).
             if (tag.getKey().equals(KEYS_TAG) && !tag.getValue().matches("https?://[\\x21-\\x7e&&[^?]]+")) {
                 throw IamError.INVALID_INPUT.failure(
                         "tag " + KEYS_TAG + " must be the provider's JWKS URL with no query string, got " + tag.getValue());
@@ -93,7 +93,7 @@ final class Providers {
 
     void get(Call call, ResponseDocument answer) throws IOException {
         StoredRecord<IamProvider> provider = files.require(RecordKind.PROVIDERS, name(call));
-        // AWS knows no others than https, and leaves that out.
+        // AWS supports only https and omits the scheme.
         answer.text("Url", provider.record().getUrl().replaceFirst("^https://", ""))
                 .texts("ClientIDList", provider.record().getClientIdsList())
                 .texts("ThumbprintList", provider.record().getThumbprintsList())
@@ -173,7 +173,7 @@ final class Providers {
         answer.text("IsTruncated", false);
     }
 
-    /** What checks of tokens need to know of a provider. */
+    /** Returns the provider settings needed to verify its tokens. */
     static IdentityProvider trusted(StoredRecord<IamProvider> provider) {
         return new IdentityProvider(
                 provider.record().getUrl(), provider.record().getClientIdsList(), tag(provider, KEYS_TAG).map(URI::create));

@@ -14,9 +14,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * One page of a listing, as {@code Marker} and {@code MaxItems} ask for it. The marker is the name of the last item before.
+ * One page of a listing, selected by {@code Marker} and {@code MaxItems}. The marker is the name of the last item on
+ * the previous page.
  *
- * @param next the marker for the next page; empty after the last
+ * @param next the marker for the next page; empty on the last page
  */
 record ResultPage<T>(List<T> items, String next) {
     private static final int MOST = 1000;
@@ -26,7 +27,11 @@ record ResultPage<T>(List<T> items, String next) {
         items = List.copyOf(items);
     }
 
-    /** Records in the order of their names. @param wanted the others are left out */
+    /**
+     * Returns a page of records in name order.
+     *
+     * @param filter selects the records to include
+     */
     static <M extends Message> ResultPage<StoredRecord<M>> of(
             IamFiles files, RecordKind<M> kind, CallParameters form, Predicate<StoredRecord<M>> wanted) throws IOException {
         int most = form.number("MaxItems", 1, MOST, USUAL);
@@ -39,7 +44,7 @@ record ResultPage<T>(List<T> items, String next) {
         return cut(found, most, StoredRecord::name);
     }
 
-    /** @param all items in memory */
+    /** Returns a page of an in-memory collection, in name order. */
     static <T> ResultPage<T> of(Collection<T> all, Function<T, String> name, CallParameters form) {
         int most = form.number("MaxItems", 1, MOST, USUAL);
         List<T> behind = all.stream().filter(item -> name.apply(item).compareTo(form.text("Marker")) > 0)
@@ -52,7 +57,7 @@ record ResultPage<T>(List<T> items, String next) {
         return new ResultPage<>(found.subList(0, most), name.apply(found.get(most - 1)));
     }
 
-    /** Writes whether more follows. */
+    /** Writes the truncation flag and the next marker. */
     void end(ResponseDocument answer) {
         answer.text("IsTruncated", !next.isEmpty()).textIfAny("Marker", next);
     }

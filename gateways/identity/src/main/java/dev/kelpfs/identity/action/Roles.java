@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Roles, which others take on for a while. Their policies are those of {@link HeldPolicies}. */
+/** IAM actions on roles, which callers assume temporarily. Role policies are handled by {@link HeldPolicies}. */
 final class Roles {
     static final String NAME = "RoleName";
     static final int NAME_CHARACTERS = 64;
@@ -69,7 +69,10 @@ final class Roles {
         throw IamError.VALIDATION_ERROR.failure("Description is limited to " + MOST_DESCRIPTION + " characters, got " + text.length());
     }
 
-    /** Notes who the trusted users are, so that somebody who gets one of their names later is not trusted. */
+    /**
+     * Sets the trust policy and records the IDs of the trusted users, so that a user created later with the same name
+     * is not trusted.
+     */
     private IamRole trusting(IamRole.Builder role, String document) {
         Map<String, String> ids = new HashMap<>();
         for (String principal : Policy.ofRole(document).principals()) {
@@ -126,7 +129,7 @@ final class Roles {
         change(call, role -> role.with(trusting(role.record().toBuilder(), document)));
     }
 
-    /** Ends all its sessions. */
+    /** Deletes a role, which invalidates all of its sessions. */
     void delete(Call call, ResponseDocument answer) throws IOException {
         String name = name(call);
         files.change(transaction -> {

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The sessions of STS: rights for a while. */
+/** STS actions, which issue temporary credentials. */
 final class Sessions {
     private static final int LEAST_SECONDS = 900;
     private static final int USUAL_SECONDS = 3600;
@@ -68,7 +68,7 @@ final class Sessions {
         session.addAllTransitiveTags(form.texts("TransitiveTagKeys"));
         if (form.text("RoleArn").isEmpty()) {
             limit(session, form, IamAccount.of(call.caller()));
-            // MinIO's clients ask for a session with the rights that they have.
+            // MinIO clients request a session with their own permissions.
             PolicyRequest asked = request(call, call.caller().principal().arn(), "sts:AssumeRole");
             if (call.caller().decide(asked) == Decision.DENY) throw refused(call);
             requireUser(call);
@@ -77,13 +77,16 @@ final class Sessions {
         }
         Role role = role(form.text("RoleArn")).filter(found -> isTrusted(call, found, session)).orElseThrow(() -> refused(call));
         limit(session, form, IamAccount.of(role));
-        // As in AWS, a session cannot extend itself by assuming one role after another.
+        // As in AWS, a session cannot extend its lifetime through role chaining.
         int most = call.caller().principal().isUser() ? role.maxSessionSeconds() : USUAL_SECONDS;
         session.setRole(role.name()).setRoleId(role.id());
         respond(answer, session, form.number("DurationSeconds", LEAST_SECONDS, most, USUAL_SECONDS), Optional.of(role));
     }
 
-    /** The response is the same for a missing role and for one that does not trust the caller, so that nobody can find names by trying. */
+    /**
+     * Returns the same error for a missing role as for one that does not trust the caller, to prevent role name
+     * enumeration.
+     */
     private static RuntimeException refused(Call call) {
         String role = call.form().text("RoleArn");
         return IamError.ACCESS_DENIED.failure("User: " + call.caller().principal().arn() + " is not authorized to perform: sts:"
@@ -94,7 +97,10 @@ final class Sessions {
         return identities.orReloaded(arn, () -> identities.get().roleOf(arn));
     }
 
-    /** Whether the role trusts the caller. If it trusts a whole account, the policies of the caller must allow it to assume the role. */
+    /**
+     * Returns whether the role trusts the caller. If it trusts a whole account, the caller's own policies must also
+     * allow assuming the role.
+     */
     private static boolean isTrusted(Call call, Role role, IamSession.Builder session) {
         List<String> actions = new ArrayList<>(List.of("sts:AssumeRole"));
         if (session.getTagsCount() > 0) actions.add("sts:TagSession");
@@ -111,7 +117,7 @@ final class Sessions {
         if (own == Decision.DENY || !caller.isWithinLimits(asked)) return false;
         List<String> direct = new ArrayList<>(principal.ownNames());
         direct.addAll(principal.roleNames());
-        // Somebody else may have the name by now.
+        // The name may since have been reused by a different user.
         direct.removeIf(name -> !role.trustedIds().getOrDefault(name, principal.id()).equals(principal.id()));
         List<String> account = List.of("arn:aws:iam::" + principal.account() + ":root", principal.account());
         direct.removeAll(account);
@@ -125,7 +131,7 @@ final class Sessions {
         return new PolicyRequest(List.of(), action, resource, call::values);
     }
 
-    /** A session that ends with the access key of the caller. */
+    /** Starts building a session that is valid only as long as the caller's access key. */
     private IamSession.Builder ofCaller(Call call) {
         if (call.isAnonymous()) throw unsigned();
         if (call.accessKeyId().isEmpty()) {
@@ -141,7 +147,11 @@ final class Sessions {
                 .addAllTransitiveTags(before.get().getTransitiveTagsList());
     }
 
-    /** Narrows a session by the policies of its request. @param account that has those with a name */
+    /**
+     * Restricts a session with the session policies in the request.
+     *
+     * @param account the account that owns the managed policies
+     */
     void limit(IamSession.Builder session, CallParameters form, IamAccount account) {
         if (!form.text("Policy").isEmpty()) {
             String document = PolicyText.of(form, "Policy");
@@ -160,7 +170,11 @@ final class Sessions {
         }
     }
 
-    /** How long a session is to last. @param role whose longest time counts; without one an hour can be made half a day */
+    /**
+     * Returns the requested session duration in seconds, one hour by default.
+     *
+     * @param role the role whose maximum duration applies; without one the maximum is 12 hours
+     */
     int seconds(CallParameters form, Optional<Role> role) {
         return form.number("DurationSeconds", LEAST_SECONDS, role.map(Role::maxSessionSeconds).orElse(MOST_ROLE_SECONDS), USUAL_SECONDS);
     }

@@ -27,8 +27,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Answers "why not?": what policies say about actions, with the statement that decides. Of buckets only the policy that the call has
- * counts ({@code ResourcePolicy}), not the one that is stored.
+ * The policy simulator: reports how policies evaluate for given actions, and which statement decides. Only the bucket
+ * policy passed in the call ({@code ResourcePolicy}) is considered, not the stored one.
  */
 final class Simulation {
     private static final int MOST_PAIRS = 1000;
@@ -38,14 +38,19 @@ final class Simulation {
     private final Function<String, Optional<ActionKind>> kinds;
     private final IamAccount account;
 
-    /** @param kinds as for {@link IamApi} @param account whose users and roles can be asked about */
+    /**
+     * Creates a simulator.
+     *
+     * @param kinds see {@link IamApi}
+     * @param account the account whose users and roles can be simulated
+     */
     Simulation(StoredIdentities identities, Function<String, Optional<ActionKind>> kinds, IamAccount account) {
         this.account = account;
         this.identities = identities;
         this.kinds = kinds;
     }
 
-    /** What a user or role may do. */
+    /** Simulates the permissions of a user or role. */
     void ofPrincipal(Call call, ResponseDocument answer) throws IOException {
         String arn = call.form().required("PolicySourceArn");
         Identities all = identities.latest();
@@ -59,7 +64,7 @@ final class Simulation {
         return Identity.ofRole(role, new Principal(role.arn(), role.id(), List.of(role.arn()), Map.of(), PolicySet.NONE));
     }
 
-    /** What the policies in the call allow, whoever has them. */
+    /** Simulates the policies passed in the call, independent of any principal. */
     void ofPolicies(Call call, ResponseDocument answer) {
         if (call.form().texts("PolicyInputList").isEmpty()) throw IamError.VALIDATION_ERROR.failure("PolicyInputList is missing");
         respond(call, answer, Identity.of("nobody", new Identity.Account("nobody", "nobody"), List.of()));
@@ -91,7 +96,11 @@ final class Simulation {
                 .text("IsTruncated", false);
     }
 
-    /** @param missing condition keys that policies ask for, and the call does not have */
+    /**
+     * The result for one action and resource.
+     *
+     * @param missing condition keys that the policies reference but the call does not supply
+     */
     private record Result(String action, String resource, String decision, Optional<Reason> reason, Set<String> missing) {}
 
     private Result evaluate(
@@ -128,7 +137,7 @@ final class Simulation {
         };
     }
 
-    /** What the actions of an identity allow, which are no policies: {@code Read:pictures}, for example. */
+    /** Evaluates the identity's non-policy actions, such as {@code Read:pictures}. */
     private Optional<Reason> byAction(Identity who, String action, String resource) {
         String place = resource.startsWith(ARN_OF_S3) ? resource.substring(ARN_OF_S3.length()) : "";
         int slash = place.indexOf('/');

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Users: who they are, not what they may do. */
+/** IAM actions on users, excluding their permissions. */
 final class Users {
     static final int NAME_CHARACTERS = 64;
     static final String NAME = "UserName";
@@ -40,7 +40,7 @@ final class Users {
         this.clock = clock;
     }
 
-    /** The user that a call is about: the caller, if it names none. */
+    /** Returns the name of the user that a call targets, defaulting to the caller. */
     static String name(Call call) {
         return call.form().optionalName(NAME, NAME_CHARACTERS).orElseGet(() -> {
             if (call.caller().principal().isUser()) return call.userName();
@@ -64,13 +64,18 @@ final class Users {
         answer.open("User", found -> write(found, user, true));
     }
 
-    /** @throws dev.kelpfs.identity.protocol.IamException UnmodifiableEntity if the user is in the configuration of the gateway */
+    /**
+     * Checks that the user can be modified.
+     *
+     * @throws dev.kelpfs.identity.protocol.IamException UnmodifiableEntity if the user is defined in the gateway
+     *     configuration
+     */
     void requireStored(String name) {
         if (!identities.isConfigured(files.account().stored(name))) return;
         throw IamError.UNMODIFIABLE_ENTITY.failure("user " + name + " is defined in the gateway's configuration file; change it there");
     }
 
-    /** Users without an account have their name as the id of one. */
+    /** Rejects a name that is an account number, because a user without an account uses its name as its account ID. */
     private void requireNoAccount(String name) {
         if (!files.account().separate().isEmpty() || !identities.get().isSeparate(name)) return;
         throw IamError.ENTITY_ALREADY_EXISTS.failure(name + " is an account number; choose a different name");
@@ -89,7 +94,7 @@ final class Users {
                 .text("Arn", configured.arn()).time("CreateDate", Instant.EPOCH));
     }
 
-    /** The root user has no name in AWS, either. */
+    /** Writes the user name, except for the root user, which has no name in AWS either. */
     static ResponseDocument writeName(ResponseDocument answer, String name) {
         return name.equals(AccountName.ROOT) ? answer : answer.text("UserName", name);
     }
@@ -108,7 +113,7 @@ final class Users {
         page.end(answer.list("Users", page.items(), (member, user) -> write(member, user, false)));
     }
 
-    /** Gives a user another name or path, everywhere where it is named. */
+    /** Changes a user's name or path, and updates all references to it. */
     void update(Call call, ResponseDocument answer) throws IOException {
         String name = call.form().name(NAME, NAME_CHARACTERS);
         String newName = call.form().optionalName("NewUserName", NAME_CHARACTERS).orElse(name);
@@ -139,7 +144,7 @@ final class Users {
         });
     }
 
-    /** The groups that a user is in. */
+    /** Returns the groups that a user belongs to. */
     List<StoredRecord<Group>> groups(String user) throws IOException {
         List<StoredRecord<Group>> groups = new ArrayList<>();
         files.list(RecordKind.GROUPS, "", group -> {
@@ -149,7 +154,10 @@ final class Users {
         return groups;
     }
 
-    /** As in AWS, a user with keys, policies or groups stays, because somebody may still use it. */
+    /**
+     * Deletes a user. As in AWS, this fails while the user has keys, policies or groups, because it may still be in
+     * use.
+     */
     void delete(Call call, ResponseDocument answer) throws IOException {
         String name = call.form().name(NAME, NAME_CHARACTERS);
         requireStored(name);

@@ -27,7 +27,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Sessions for those whom an identity provider knows: people after a single sign-on, and programs in Kubernetes. */
+/**
+ * Issues sessions to callers authenticated by an identity provider, such as single sign-on users and Kubernetes
+ * workloads.
+ */
 final class WebIdentities {
     private static final String ACTION = "sts:AssumeRoleWithWebIdentity";
     private static final String TAGS = "https://aws.amazon.com/tags";
@@ -44,7 +47,7 @@ final class WebIdentities {
     }
 
     void assumeRole(Call call, ResponseDocument answer) throws IOException {
-        // The keys of the provider may have to be fetched.
+        // May block to fetch the provider's keys.
         MemoryReads.requireWaiting();
         CallParameters form = call.form();
         Claims claims = claims(form.required("WebIdentityToken"));
@@ -89,18 +92,18 @@ final class WebIdentities {
         }
     }
 
-    /** A name for a session without one, of the letters that it may have. */
+    /** Derives a default session name from the subject, replacing characters that are not allowed. */
     private static String name(String subject) {
         String name = subject.replaceAll("[^\\w+=,.@-]", "-").replaceFirst("^\\.", "-");
         return name.substring(0, Math.min(NAME_CHARACTERS, name.length()));
     }
 
-    /** The condition keys of a token, by their names in lower case: {@code id.example.com/path:sub}. */
+    /** Returns a token's condition keys by lowercase name, such as {@code id.example.com/path:sub}. */
     private static Map<String, List<String>> keys(Claims claims) {
         Map<String, List<String>> keys = new HashMap<>();
         List<String> programs = new ArrayList<>(claims.audience());
         programs.addAll(claims.texts("azp"));
-        // The names of AWS, and those of roles that were written for SeaweedFS.
+        // The AWS prefix, plus the prefixes used by roles written for SeaweedFS.
         for (String start : List.of(claims.provider().name().toLowerCase(Locale.ROOT) + ":", "oidc:", "jwt:")) {
             for (String claim : claims.claims().keySet()) {
                 List<String> texts = claims.texts(claim);
@@ -132,7 +135,7 @@ final class WebIdentities {
                 ? keys.stream().map(String::valueOf).toList() : List.of();
     }
 
-    /** The role, if it trusts the one whom the token names. */
+    /** Returns the requested role if it trusts the token's subject. */
     private Role trusting(Call call, Claims claims, Map<String, List<String>> keys, boolean hasTags) {
         String arn = providers.arn(claims.provider().name());
         List<String> names = List.of(arn, arn.replace("::" + Principal.DEFAULT_ACCOUNT + ":", ":::"), claims.provider().issuer(),
@@ -142,13 +145,13 @@ final class WebIdentities {
             PolicyRequest asked = new PolicyRequest(
                     names, action, role.arn(), key -> Optional.ofNullable(keys.get(key))
                     .or(() -> role.tagValue(key).map(List::of)).orElseGet(() -> call.values(key)));
-            // Such a token can be for any program in the world, and so for anybody.
+            // Without client IDs, the token could have been issued to any application, and therefore to anyone.
             Policy trust = claims.provider().clients().isEmpty() ? role.trust().onlyWithConditionOn(keys.keySet()) : role.trust();
             return trust.decide(asked) == Decision.ALLOW;
         })).orElseThrow(() -> IamError.ACCESS_DENIED.failure("Not authorized to perform " + ACTION));
     }
 
-    /** The policies that a token names, where the provider was registered with a claim for that. */
+    /** Returns the policy names in the token, if the provider was registered with a policy claim. */
     private List<String> granted(Claims claims) throws IOException {
         Optional<StoredRecord<IamProvider>> provider = providers.find(claims.provider().issuer());
         Optional<String> claim = provider.flatMap(found -> Providers.tag(found, Providers.POLICY_TAG));

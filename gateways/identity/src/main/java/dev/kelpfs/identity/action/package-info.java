@@ -1,6 +1,6 @@
 /**
- * What IAM and STS can be asked for. Start at {@link dev.kelpfs.identity.action.IamApi}, which has the table of all actions and decides who
- * may call them.
+ * The IAM and STS actions. Start at {@link dev.kelpfs.identity.action.IamApi}, which dispatches and authorizes all
+ * actions.
  *
  * <p>Source: docs/protocol/iam.md, Actions.
  */

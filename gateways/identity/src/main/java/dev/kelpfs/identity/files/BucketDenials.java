@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whose buckets are, and what their policies deny. Remembered for a moment, because it is asked for each file of a listing. Safe for all
- * threads.
+ * Looks up bucket owners and the Deny statements of bucket policies. Results are cached briefly because they are needed
+ * for every file in a listing. Thread-safe.
  */
 final class BucketDenials {
     private static final Logger LOG = LoggerFactory.getLogger(BucketDenials.class);
@@ -28,7 +28,11 @@ final class BucketDenials {
     private static final Duration REMEMBERED = Duration.ofSeconds(2);
     private static final int MOST_REMEMBERED = 1000;
 
-    /** @param owner id of an account; empty for none */
+    /**
+     * A cache entry.
+     *
+     * @param owner the owner's account ID; empty if there is none
+     */
     private record Known(PolicySet denials, String owner, Instant until) {}
 
     private final FileTree files;
@@ -40,12 +44,20 @@ final class BucketDenials {
         this.clock = clock;
     }
 
-    /** @throws UncheckedIOException if the filer does not answer */
+    /**
+     * Returns the Deny statements of a bucket's policy.
+     *
+     * @throws UncheckedIOException if the filer does not respond
+     */
     PolicySet of(EntryPath bucket) {
         return known(bucket).denials;
     }
 
-    /** The id of the account that has a bucket; empty for none. @throws UncheckedIOException if the filer does not answer */
+    /**
+     * Returns the ID of the account that owns a bucket, or an empty string if there is none.
+     *
+     * @throws UncheckedIOException if the filer does not respond
+     */
     String owner(EntryPath bucket) {
         return known(bucket).owner;
     }

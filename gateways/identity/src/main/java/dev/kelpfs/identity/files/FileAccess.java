@@ -22,15 +22,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Decides which files an identity may use through a gateway that shows the whole file tree. Inside a bucket its actions and policies hold
- * as for S3, and what the policy of the bucket denies is denied; elsewhere only actions without a bucket hold. Directories with keys are
- * for administrators. Safe for all threads.
+ * Authorizes file access through gateways that expose the whole file tree. Inside a bucket, an identity's actions and
+ * policies apply as they do in S3, as do the Deny statements of the bucket policy; elsewhere only actions not scoped to
+ * a bucket apply. Directories that contain keys are restricted to administrators. Thread-safe.
  *
- * <p>Source: docs/protocol/s3.md, Who may do what.
+ * <p>Source: docs/protocol/s3.md, Authorization.
  */
 public final class FileAccess {
     private static final String EXISTING_TAG = "s3:existingobjecttag/";
-    /** Attributes of an object with its tags. Source: docs/protocol/s3.md, Attributes of objects. */
+    /** Prefix of the attributes that store an object's tags. Source: docs/protocol/s3.md, Object attributes. */
     private static final String TAG = "X-Amz-Tagging-";
 
     private final FileTree files;
@@ -38,7 +38,11 @@ public final class FileAccess {
     private final InstantSource clock;
     private final BucketDenials denials;
 
-    /** @param identities asked for each file */
+    /**
+     * Creates an authorizer.
+     *
+     * @param identities supplies the current identities; called for every file
+     */
     public FileAccess(FileTree files, Supplier<Identities> identities, InstantSource clock) {
         this.files = files;
         this.identities = identities;
@@ -46,21 +50,22 @@ public final class FileAccess {
         this.denials = new BucketDenials(files, clock);
     }
 
-    /** What is done with a file or directory. */
+    /** An operation on a file or directory. */
     public enum Use { READ, LIST, WRITE, MAKE_DIRECTORY, DELETE }
 
     /**
-     * Who asks, and how.
+     * The caller and its request context.
      *
-     * @param isAnonymous whether nobody has logged in; the identity then only says what strangers may do
-     * @param address of the client
-     * @param isSecure whether nobody can listen
-     * @param header of the request; empty for one that it does not have
+     * @param isAnonymous whether the caller is unauthenticated, in which case the identity only defines the anonymous
+     *     permissions
+     * @param address the client's address
+     * @param isSecure whether the transport is secure against eavesdropping
+     * @param header looks up a request header; empty if absent
      */
     public record Caller(
             Identity identity, boolean isAnonymous, String address, boolean isSecure, Function<String, Optional<String>> header) {}
 
-    /** Whether the caller may use this one file or directory. */
+    /** Returns whether the caller may perform the operation on a single file or directory. */
     public boolean allows(Caller caller, Use use, EntryPath path) {
         if (SecretDirectories.hold(path)) return caller.identity.isAdministrator();
         FileAction action = FileAction.of(use, path, files.buckets());
@@ -76,8 +81,8 @@ public final class FileAccess {
     }
 
     /**
-     * Whether this is of another account, and one of both has a root user of its own. Outside of buckets nothing belongs to such accounts.
-     * What the policy of a bucket allows to others holds in S3 only.
+     * Returns whether the target belongs to another account and at least one of the two accounts has its own root user.
+     * Such accounts own nothing outside buckets. Cross-account grants in bucket policies apply only to S3.
      */
     private boolean isForeign(Caller caller, FileAction action) {
         if (action.bucket().isEmpty()) return caller.identity.account().isSeparate();
@@ -114,22 +119,28 @@ public final class FileAccess {
         }
     }
 
-    /** The same for a directory with everything in it, as far as {@link #isByFile} does not say that each file must be asked for. */
+    /**
+     * Like {@link #allows}, but for a whole directory tree. If {@link #needsPerFileCheck} returns true, each file must
+     * still be checked individually.
+     */
     public boolean allowsTree(Caller caller, Use use, EntryPath path) {
-        // Each bucket has an owner and a policy of its own.
+        // Each bucket has its own owner and policy.
         boolean hasBuckets = path.equals(files.buckets()) || files.buckets().isBelow(path);
         return allows(caller, use, path)
                 && ((!hasBuckets && SecretDirectories.below(path).isEmpty()) || caller.identity.isAdministrator());
     }
 
-    /** Whether two files of a directory can have different rights. */
+    /** Returns whether files in the same directory can have different permissions. */
     public boolean isByFile(Caller caller, EntryPath directory) {
         if (!caller.identity.policies().isEmpty() || caller.identity.hasActionsForKeys()) return true;
         String bucket = FileAction.of(Use.READ, directory, files.buckets()).bucket();
         return !bucket.isEmpty() && !denials.of(files.buckets().child(bucket)).isEmpty();
     }
 
-    /** Whether the caller may know that a path exists: what it can list or read, and the directories that lead to buckets. */
+    /**
+     * Returns whether a path is visible to the caller: it can list or read the path, or the path is an ancestor of the
+     * buckets.
+     */
     public boolean shows(Caller caller, EntryPath path) {
         return path.equals(files.buckets()) || files.buckets().isBelow(path) || allows(caller, Use.LIST, path)
                 || allows(caller, Use.READ, path);

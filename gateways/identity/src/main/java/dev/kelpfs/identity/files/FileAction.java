@@ -5,18 +5,20 @@ import dev.kelpfs.identity.ActionKind;
 import dev.kelpfs.identity.files.FileAccess.Use;
 
 /**
- * What a use of a file is for S3. Pure.
+ * The S3 equivalent of a file operation. Immutable.
  *
- * @param kind of the actions of identities
- * @param policyAction of policies
- * @param bucket empty outside of buckets
- * @param key the object that the path belongs to, also if it is an old version; the prefix of a listing ends with a slash
- * @param resource without {@code arn:aws:s3:::}. No bucket begins with a slash, so outside of buckets only policies for everything hold
+ * @param kind the identity action
+ * @param policyAction the policy action
+ * @param bucket the bucket name; empty outside buckets
+ * @param key the key of the object that the path belongs to, even if the path is an old version; a listing prefix ends
+ *     with a slash
+ * @param resource the ARN without {@code arn:aws:s3:::}. No bucket name starts with a slash, so outside buckets only
+ *     policies that cover all resources apply
  */
 record FileAction(ActionKind kind, String policyAction, String bucket, String key, String resource) {
-    /** The directory of unfinished uploads in each bucket. S3 shows nobody their content. */
+    /** Per-bucket directory for incomplete uploads, whose content S3 never exposes. */
     private static final String UPLOADS = ".uploads";
-    /** The versions of an object are in a directory beside it, whose name has this end. */
+    /** Suffix of the sibling directory that holds an object's versions. */
     private static final String VERSIONS = ".versions";
 
     static FileAction of(Use use, EntryPath path, EntryPath buckets) {

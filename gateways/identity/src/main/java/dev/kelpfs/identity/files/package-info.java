@@ -1,4 +1,7 @@
-/** Which files identities may use through gateways that show the file tree. Start at {@link dev.kelpfs.identity.files.FileAccess}. */
+/**
+ * Authorization of file access through gateways that expose the file tree. Start at
+ * {@link dev.kelpfs.identity.files.FileAccess}.
+ */
 @NullMarked
 package dev.kelpfs.identity.files;
 

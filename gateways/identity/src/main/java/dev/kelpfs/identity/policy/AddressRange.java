@@ -3,13 +3,16 @@ package dev.kelpfs.identity.policy;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 
-/** Ranges of IP addresses: {@code 10.0.0.0/8}, {@code 2001:db8::/32}, or one address. Pure; names are never looked up. */
+/**
+ * Matches IP address ranges such as {@code 10.0.0.0/8}, {@code 2001:db8::/32} or a single address. Stateless; never
+ * resolves host names.
+ */
 final class AddressRange {
     private static final int MOST_BITS = 128;
 
     private AddressRange() {}
 
-    /** False if one of them is invalid. */
+    /** Returns whether the range contains the address; false if either is invalid. */
     static boolean contains(String range, String address) {
         int slash = range.indexOf('/');
         byte[] network = bytes(slash < 0 ? range : range.substring(0, slash));
@@ -32,8 +35,9 @@ final class AddressRange {
     }
 
     /**
-     * Whether a range is a part of a private network, or small enough to be that of somebody known: at most a /8 of IPv4 and a /32 of IPv6,
-     * as S3 has it. Source: https://docs.aws.amazon.com/AmazonS3/latest/userguide/access-control-block-public-access.html.
+     * Returns whether a range is private, or narrow enough to identify a specific party: no wider than /8 for IPv4 and
+     * /32 for IPv6, as in S3. Source:
+     * https://docs.aws.amazon.com/AmazonS3/latest/userguide/access-control-block-public-access.html.
      */
     static boolean isNarrow(String range) {
         int slash = range.indexOf('/');
@@ -47,7 +51,7 @@ final class AddressRange {
         return text.matches("[0-9]{1,3}") ? Integer.parseInt(text) : -1;
     }
 
-    /** Empty if the text is not a numeric address. */
+    /** Parses a numeric address; returns an empty array for anything else. */
     private static byte[] bytes(String text) {
         if (!text.matches("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*")) return new byte[0];
         try {

@@ -14,33 +14,34 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
- * One operator of a statement, with one key and its values: {@code "StringLike": {"s3:prefix": ["a/*"]}}. Immutable.
+ * One condition of a statement, consisting of an operator, a key and its values: {@code "StringLike": {"s3:prefix":
+ * ["a/*"]}}. Immutable.
  *
- * @param operator in lower case; of a negated one, the one that it negates
- * @param isNegative whether it holds if no value matches
- * @param quantifier which values of the request have to match
- * @param ifExists whether it holds if the request does not have the key
- * @param hasPossibleValues whether the operator can read all values
+ * @param operator the lowercase operator; for a negated operator, its positive form
+ * @param isNegative whether the condition holds when no value matches
+ * @param quantifier which of the request's values must match
+ * @param ifExists whether the condition holds when the request lacks the key
+ * @param hasValidValues whether all values are valid for the operator
  */
 record Condition(
         String operator, boolean isNegative, Quantifier quantifier, boolean ifExists, String key, List<String> values,
         boolean hasPossibleValues) {
     private static final String NULL = "null";
-    /** Keys in lower case that say who the caller is. */
+    /** Lowercase condition keys that identify the caller. */
     private static final Set<String> CALLERS = Set.of(
             "aws:sourcearn", "aws:sourcevpc", "aws:sourcevpce", "aws:sourceowner", "aws:sourceaccount", "aws:userid", "aws:username",
             "aws:principalorgid", "aws:principalaccount", "aws:principalarn");
 
-    /** Operators that compare texts. */
+    /** String comparison operators. */
     private static final Set<String> OF_TEXTS = Set.of("stringequals", "stringequalsignorecase", "stringlike", "arnequals", "arnlike");
 
-    /** Which values of a key have to match, if a request has several. */
+    /** Specifies which values must match when the request has several for a key. */
     enum Quantifier {
-        /** Any; for a negated operator, none may be among the values of the policy. */
+        /** No qualifier: any value may match; with a negated operator, none may match the policy's values. */
         NONE(""),
-        /** {@code ForAnyValue}: at least one, so that a request without the key never matches. */
+        /** {@code ForAnyValue}: at least one must match, so a request without the key never matches. */
         ANY("foranyvalue:"),
-        /** {@code ForAllValues}: each, so that a request without the key always matches. */
+        /** {@code ForAllValues}: all must match, so a request without the key always matches. */
         ALL("forallvalues:");
 
         private final String prefix;
@@ -50,7 +51,7 @@ record Condition(
         }
     }
 
-    /** Tests of a value of the policy against one of the request. */
+    /** Predicates that test a policy value against a request value, by operator. */
     private static final Map<String, BiPredicate<String, String>> OPERATORS = Map.ofEntries(
             Map.entry("stringequals", (wanted, given) -> Wildcards.text(wanted).equals(given)),
             Map.entry("stringequalsignorecase", (wanted, given) -> Wildcards.text(wanted).equalsIgnoreCase(given)),
@@ -71,7 +72,7 @@ record Condition(
             Map.entry("dategreaterthan", (wanted, given) -> compares(time(given), time(wanted), order -> order > 0)),
             Map.entry("dategreaterthanequals", (wanted, given) -> compares(time(given), time(wanted), order -> order >= 0)));
 
-    /** Negated operators, with the operator that they negate. */
+    /** Maps each negated operator to its positive form. */
     private static final Map<String, String> NEGATIVE = Map.of(
             "stringnotequals", "stringequals", "stringnotequalsignorecase", "stringequalsignorecase", "stringnotlike", "stringlike",
             "arnnotequals", "arnequals", "arnnotlike", "arnlike", "notipaddress", "ipaddress", "numericnotequals", "numericequals",
@@ -101,8 +102,8 @@ record Condition(
     }
 
     /**
-     * Whether it can hold only for callers that the policy names: by their network, account or name. As in S3, a name with a wildcard or a
-     * variable names nobody, and neither does a network with more than a part of the Internet.
+     * Returns whether this condition restricts access to specific callers by network, account or name. As in S3, names
+     * with a wildcard or variable do not count, nor do overly broad address ranges.
      */
     boolean namesCallers() {
         if (isNegative || ifExists || quantifier == Quantifier.ALL) return false;
@@ -111,12 +112,16 @@ record Condition(
                 && values.stream().noneMatch(value -> value.contains("*") || value.contains("?") || value.contains("${"));
     }
 
-    /** Whether there is such an operator. */
+    /** Returns whether the operator is recognized. */
     boolean isKnown() {
         return OPERATORS.containsKey(operator);
     }
 
-    /** @param unknown the result for an operator that is not known, or a variable without a value */
+    /**
+     * Evaluates the condition.
+     *
+     * @param unknown the result to return for an unrecognized operator or an unresolved variable
+     */
     boolean holds(PolicyRequest request, boolean unknown) {
         BiPredicate<String, String> test = OPERATORS.get(operator);
         if (test == null) return unknown;
@@ -130,7 +135,7 @@ record Condition(
         return needsAll ? given.stream().allMatch(matches) : given.stream().anyMatch(matches);
     }
 
-    /** False for invalid values. */
+    /** Compares two values; returns false if either is invalid. */
     private static <T extends Comparable<T>> boolean compares(Optional<T> first, Optional<T> second, IntPredicate wanted) {
         return first.isPresent() && second.isPresent() && wanted.test(first.get().compareTo(second.get()));
     }
@@ -143,7 +148,7 @@ record Condition(
         }
     }
 
-    /** Seconds since 1970, a time with its zone, or a day, which begins at midnight (UTC). */
+    /** Parses epoch seconds, a timestamp with an offset, or a date, which is taken as midnight UTC. */
     private static Optional<Instant> time(String text) {
         try {
             if (text.matches("[0-9]{1,12}")) return Optional.of(Instant.ofEpochSecond(Long.parseLong(text)));

@@ -13,7 +13,11 @@ import java.util.function.Consumer;
 final class JsonValues {
     private JsonValues() {}
 
-    /** @throws IllegalArgumentException if the text is no JSON object */
+    /**
+     * Parses a JSON object.
+     *
+     * @throws IllegalArgumentException if the text is not a JSON object
+     */
     static Struct parse(String json) {
         Struct.Builder document = Struct.newBuilder();
         try {
@@ -28,7 +32,7 @@ final class JsonValues {
         return value.hasListValue() ? value.getListValue().getValuesList() : List.of(value);
     }
 
-    /** The strings of a value; numbers and booleans in their JSON form. */
+    /** Returns a value as a list of strings, with numbers and booleans in their JSON form. */
     static List<String> texts(Value value) {
         List<String> texts = new ArrayList<>();
         for (Value each : list(value)) {
@@ -46,7 +50,11 @@ final class JsonValues {
         return value == Math.rint(value) && Math.abs(value) < 1e15 ? Long.toString((long) value) : Double.toString(value);
     }
 
-    /** Whether an object has no other members than these. @param unknown is told of each other one */
+    /**
+     * Returns whether an object has only the given members.
+     *
+     * @param unknown called for each unexpected member
+     */
     static boolean hasOnly(Struct object, Set<String> members, Consumer<String> unknown) {
         List<String> others = object.getFieldsMap().keySet().stream().filter(name -> !members.contains(name)).toList();
         others.forEach(name -> unknown.accept("unexpected policy element " + name));

@@ -4,10 +4,10 @@ import java.util.Collection;
 import java.util.Set;
 
 /**
- * The actions of a service, in lower case, with the service: {@code s3:getobject}.
+ * The actions of a service, in lowercase and with the service prefix: {@code s3:getobject}.
  *
- * @param ofBuckets those that apply to a bucket
- * @param ofObjects those that apply to what is in a bucket
+ * @param bucketActions actions that apply to a bucket
+ * @param objectActions actions that apply to the objects in a bucket
  */
 public record KnownActions(Set<String> ofBuckets, Set<String> ofObjects) {
     public KnownActions {
@@ -16,11 +16,11 @@ public record KnownActions(Set<String> ofBuckets, Set<String> ofObjects) {
     }
 
     /**
-     * Checks an action of a statement.
+     * Validates one action of a statement.
      *
-     * @param action may have wildcards
-     * @param bucket ARN of the bucket
-     * @throws IllegalArgumentException if there is no such action, or it applies to none of the statement's resources
+     * @param action the action, which may contain wildcards
+     * @param bucket the bucket's ARN
+     * @throws IllegalArgumentException if the action does not exist or applies to none of the statement's resources
      */
     void require(String action, Statement statement, String bucket) {
         boolean isOfBuckets = isAny(action, ofBuckets);

@@ -5,23 +5,27 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The principals, actions or resources of a statement: patterns, or everything except them. Each request is compared with all of them, so
- * there are plain loops here, and the beginning of a pattern tells most of them apart. Immutable.
+ * The principals, actions or resources of a statement: a list of patterns, or its complement. Every request is matched
+ * against all patterns, so this class uses plain loops and rules out most patterns by their literal prefix. Immutable.
  */
 final class Names {
     private final List<String> patterns;
     private final boolean isExcluded;
-    /** What a name begins with if it matches the pattern at the same place. */
+    /** The literal prefix of the pattern at each index. */
     private final String[] starts;
 
-    /** @param isExcluded for {@code NotPrincipal}, {@code NotAction} and {@code NotResource} */
+    /**
+     * Creates a pattern list.
+     *
+     * @param isExcluded true for {@code NotPrincipal}, {@code NotAction} and {@code NotResource}
+     */
     Names(List<String> patterns, boolean isExcluded) {
         this.patterns = List.copyOf(patterns);
         this.isExcluded = isExcluded;
         this.starts = patterns.stream().map(Names::start).toArray(String[]::new);
     }
 
-    /** The part before the first wildcard or variable. */
+    /** Returns the part of a pattern before the first wildcard or variable. */
     private static String start(String pattern) {
         int end = 0;
         while (end < pattern.length() && "*?$".indexOf(pattern.charAt(end)) < 0) end++;
@@ -43,11 +47,15 @@ final class Names {
         return isExcluded;
     }
 
-    /** The same for resources, which may have variables. @param unknown the result for an exception whose variable has no value */
+    /**
+     * Like {@link #contains(String)}, but for resources, which may contain variables.
+     *
+     * @param unknown the result to return if an exclusion has an unresolved variable
+     */
     boolean contain(String name, PolicyRequest request, boolean unknown) {
         boolean isAny = false;
         for (int i = 0; i < starts.length; i++) {
-            // An exception counts as unknown also where its beginning differs.
+            // An exclusion with an unresolved variable is unknown even if its prefix does not match.
             if (!isExcluded && !name.startsWith(starts[i])) continue;
             String pattern = patterns.get(i);
             if (pattern.indexOf('$') < 0) {
@@ -61,7 +69,9 @@ final class Names {
         return isAny != isExcluded;
     }
 
-    /** Whether one of several names of the same principal matches. Names are compared literally, except for a single star. */
+    /**
+     * Returns whether any of a principal's names matches. Names are compared literally, except for a lone {@code *}.
+     */
     boolean containAny(List<String> names) {
         for (String pattern : patterns) {
             if (pattern.equals("*") || names.contains(pattern)) return !isExcluded;

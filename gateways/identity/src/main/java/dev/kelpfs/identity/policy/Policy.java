@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** A policy document. Immutable; deciding is a pure function. */
+/** A policy document. Immutable; evaluation has no side effects. */
 public final class Policy {
     private static final Set<String> VERSIONS = Set.of("", "2012-10-17", "2008-10-17");
     private static final Set<String> MEMBERS = Set.of("Version", "Id", "Statement");
 
-    /** Denies everything; stands for a document that is not understood, because that may deny something. */
+    /** Denies everything. Substituted for a document that cannot be parsed, since it may contain Deny statements. */
     public static final Policy REFUSING = ofIdentity(
             "{\"Statement\": {\"Effect\": \"Deny\", \"Action\": \"*\", \"Resource\": \"*\"}}");
 
@@ -33,17 +33,22 @@ public final class Policy {
         return statements;
     }
 
-    /** Whether it has no statement, and so decides nothing. */
+    /** Returns whether the policy has no statements and therefore never applies. */
     public boolean isEmpty() {
         return statements.isEmpty();
     }
 
-    /** The same policy with the name that people know it by. */
+    /** Returns a copy of this policy with a display name. */
     public Policy named(String other) {
         return new Policy(other, statements);
     }
 
-    /** The statement that decided about a request. @param policy name of its policy @param statement its place there */
+    /**
+     * Identifies the statement that decided a request.
+     *
+     * @param policy the policy name
+     * @param statement the statement's position in the policy
+     */
     public record Reason(Decision decision, String policy, String statement) {
         @Override
         public String toString() {
@@ -51,29 +56,41 @@ public final class Policy {
         }
     }
 
-    /** What a policy belongs to, which decides about the members of its statements. */
+    /** The policy type, which determines the elements its statements may have. */
     enum Kind { RESOURCE, IDENTITY, TRUST }
 
-    /** The decision of a policy about a request. */
+    /** The result of evaluating a policy for a request. */
     public enum Decision {
         ALLOW,
-        /** Takes precedence over every allowing statement. */
+        /** Overrides any Allow statement. */
         DENY,
         /** No statement applies to the request. */
         NONE
     }
 
-    /** The policy of a resource. @throws IllegalArgumentException if this is no policy; the message says why */
+    /**
+     * Parses a resource policy.
+     *
+     * @throws IllegalArgumentException if the policy is invalid; the message gives the reason
+     */
     public static Policy parse(String json) {
         return parse(json, Kind.RESOURCE);
     }
 
-    /** The policy of an identity, whose statements have no principal. @throws IllegalArgumentException as {@link #parse} does */
+    /**
+     * Parses an identity policy, whose statements have no principal.
+     *
+     * @throws IllegalArgumentException if the policy is invalid
+     */
     public static Policy ofIdentity(String json) {
         return parse(json, Kind.IDENTITY);
     }
 
-    /** The trust policy of a role, which says who may take it on. @throws IllegalArgumentException as {@link #parse} does */
+    /**
+     * Parses a role's trust policy, which specifies who may assume the role.
+     *
+     * @throws IllegalArgumentException if the policy is invalid
+     */
     public static Policy ofRole(String json) {
         return parse(json, Kind.TRUST);
     }
@@ -85,22 +102,22 @@ public final class Policy {
     }
 
     /**
-     * The policy of a resource that is stored already, perhaps by a program that did not look at all of it. A statement with a member
-     * that no policy has does not allow anything, because the member may have been meant as a condition; what it denies stays denied.
-     * A document that is no policy denies everything.
+     * Leniently parses a stored resource policy, which may have been written by software that did not fully validate
+     * it. An Allow statement with an unknown element is ignored, because the element may have been meant as a
+     * condition; Deny statements stay in effect. An invalid document denies everything.
      *
-     * @param problems is told what is not understood
+     * @param problems receives a message for each part that cannot be parsed
      */
     public static Policy stored(String json, Consumer<String> problems) {
         return stored(json, Kind.RESOURCE, problems);
     }
 
-    /** The same for the policy of an identity. */
+    /** Like {@link #stored(String, Consumer)}, but for an identity policy. */
     public static Policy storedOfIdentity(String json, Consumer<String> problems) {
         return stored(json, Kind.IDENTITY, problems);
     }
 
-    /** The same for the trust policy of a role. */
+    /** Like {@link #stored(String, Consumer)}, but for a role's trust policy. */
     public static Policy storedOfRole(String json, Consumer<String> problems) {
         return stored(json, Kind.TRUST, problems);
     }
@@ -114,7 +131,11 @@ public final class Policy {
         }
     }
 
-    /** @param unknown is told of members that no policy has */
+    /**
+     * Parses a policy document.
+     *
+     * @param unknown called for each unrecognized element
+     */
     private static Policy read(String json, Kind kind, Consumer<String> unknown) {
         Struct document = JsonValues.parse(json);
         boolean isKnown = JsonValues.hasOnly(document, MEMBERS, unknown);
@@ -130,18 +151,18 @@ public final class Policy {
         return isKnown ? policy : policy.onlyDenials();
     }
 
-    /** The same policy without the statements that allow something. */
+    /** Returns a copy of this policy without its Allow statements. */
     public Policy onlyDenials() {
         return new Policy(name, statements.stream().filter(statement -> !statement.allows()).toList());
     }
 
-    /** The statement that decides about a request, a denying one before others; empty if none is about it. */
+    /** Returns the statement that decides a request, preferring Deny statements, or empty if none applies. */
     public Optional<Reason> explain(PolicyRequest request) {
         return statements.stream().filter(statement -> statement.isAbout(request)).min(Comparator.comparing(Statement::allows))
                 .map(statement -> new Reason(statement.allows() ? Decision.ALLOW : Decision.DENY, name, statement.name()));
     }
 
-    /** Whether a statement allows this action for some resource. It may have conditions, and others may deny it. */
+    /** Returns whether any statement allows the action on some resource, ignoring conditions and Deny statements. */
     public boolean allowsSomewhere(String action) {
         String name = action.toLowerCase(Locale.ROOT);
         return statements.stream().anyMatch(statement -> statement.allows() && statement.actions().contain(name));
@@ -157,39 +178,44 @@ public final class Policy {
         return decision;
     }
 
-    /** The same policy without the statements that allow something without a condition on one of these keys. @param keys in lower case */
+    /**
+     * Returns a copy of this policy without the Allow statements that lack a condition on one of the given keys.
+     *
+     * @param keys lowercase condition keys
+     */
     public Policy onlyWithConditionOn(Set<String> keys) {
         return new Policy(name, statements.stream().filter(statement -> !statement.allows()
                 || statement.conditions().stream().map(Condition::key).anyMatch(keys::contains)).toList());
     }
 
-    /** Whether it allows anything to everybody without a condition that names the callers. */
+    /** Returns whether the policy allows anything to everyone without a condition that restricts the callers. */
     public boolean isPublic() {
         return statements.stream().anyMatch(Statement::isForEverybody);
     }
 
-    /** The keys of all conditions, in lower case. */
+    /** Returns the lowercase keys of all conditions. */
     public Set<String> conditionKeys() {
         return statements.stream().flatMap(statement -> statement.conditions().stream()).map(Condition::key).collect(Collectors.toSet());
     }
 
     /**
-     * Checks a policy before it is stored.
+     * Validates a resource policy before it is stored.
      *
-     * @param known the actions of the service
-     * @param resource ARN that every resource must begin with
-     * @throws IllegalArgumentException if it covers other services or resources, allows by NotPrincipal, or has a part that can never hold:
-     *     an unknown action, one that does not apply to the resources, an unknown operator, or an impossible value
+     * @param known the service's actions
+     * @param resource the ARN that every resource must start with
+     * @throws IllegalArgumentException if the policy covers other services or resources, combines Allow with
+     *     NotPrincipal, or contains something that can never match: an unknown action, an action that does not apply to
+     *     the resources, an unknown operator or an invalid value
      */
     public void requireAbout(KnownActions known, String resource) {
         for (Statement statement : statements) {
-            // It would allow everything to whoever is not named, strangers too.
+            // This would grant access to everyone who is not listed, including anonymous callers.
             if (statement.allows() && statement.principals().isExcluded()) {
                 throw new IllegalArgumentException("NotPrincipal can only be used with Effect Deny");
             }
             for (String action : statement.actions().patterns()) known.require(action, statement, resource);
             for (String pattern : statement.resources().patterns()) {
-                // A pattern may match more, because the policy is asked for this resource alone.
+                // A pattern may also match other resources, because the policy is only evaluated for this one.
                 boolean isInside = pattern.startsWith(resource + "/")
                         || Wildcards.matches(pattern, resource) || Wildcards.matches(pattern, resource + "/");
                 if (!isInside) throw new IllegalArgumentException("resource " + pattern + " is not in " + resource);
@@ -198,7 +224,11 @@ public final class Policy {
         requirePossible();
     }
 
-    /** Checks a policy before it is stored. @throws IllegalArgumentException if a condition can never hold */
+    /**
+     * Validates the conditions before the policy is stored.
+     *
+     * @throws IllegalArgumentException if a condition can never hold
+     */
     public void requirePossible() {
         for (Statement statement : statements) {
             for (Condition condition : statement.conditions()) {
@@ -212,7 +242,11 @@ public final class Policy {
         }
     }
 
-    /** Checks the policy of an identity before it is stored. @throws IllegalArgumentException if two statements have the same Sid */
+    /**
+     * Validates an identity policy before it is stored.
+     *
+     * @throws IllegalArgumentException if two statements have the same Sid
+     */
     public void requireDistinctStatements() {
         Set<String> names = new HashSet<>();
         for (Statement statement : statements) {
@@ -221,7 +255,7 @@ public final class Policy {
         }
     }
 
-    /** All names of principals in it. */
+    /** Returns all principals named in the policy. */
     public Set<String> principals() {
         return statements.stream().flatMap(statement -> statement.principals().patterns().stream()).collect(Collectors.toSet());
     }

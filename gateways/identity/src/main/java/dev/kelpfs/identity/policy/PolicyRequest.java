@@ -5,12 +5,13 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /**
- * A request as a policy sees it.
+ * The input to policy evaluation.
  *
- * @param principals all names of the caller, such as its ARN and its account id
- * @param action such as {@code s3:GetObject}; kept in lower case, as all policies of the caller are asked about it
- * @param resource ARN of the bucket or object
- * @param keys the values of a condition key, which is passed in lower case; empty if the request does not have it
+ * @param principals all of the caller's names, such as its ARN and account ID
+ * @param action an action such as {@code s3:GetObject}; lowercased once because it is matched against all of the
+ *     caller's policies
+ * @param resource the bucket or object ARN
+ * @param keys returns the values of a lowercase condition key, or an empty list if the request lacks it
  */
 public record PolicyRequest(List<String> principals, String action, String resource, Function<String, List<String>> keys) {
     public PolicyRequest {
@@ -18,7 +19,7 @@ public record PolicyRequest(List<String> principals, String action, String resou
         action = action.toLowerCase(Locale.ROOT);
     }
 
-    /** The same request by a caller with these names. */
+    /** Returns a copy of this request with different principals. */
     public PolicyRequest by(List<String> names) {
         return new PolicyRequest(names, action, resource, keys);
     }

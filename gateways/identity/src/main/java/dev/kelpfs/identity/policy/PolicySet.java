@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The policies of one caller, which all decide about each of its requests. Which statements can be about an action is found once, so that
- * a request costs about the same with twenty policies as with one. Immutable to its users; safe for all threads.
+ * The policies of one caller, evaluated together for each request. The statements that can apply to an action are
+ * cached, so evaluating twenty policies costs about the same as evaluating one. Logically immutable and thread-safe.
  */
 public final class PolicySet {
     public static final PolicySet NONE = new PolicySet(List.of());
 
-    /** There are fewer actions; simulations may ask for any text. */
+    /** Cache size limit. There are fewer real actions, but simulations can pass arbitrary strings. */
     private static final int MOST_ACTIONS = 1000;
 
     private final List<Policy> policies;
@@ -32,7 +32,7 @@ public final class PolicySet {
         return policies.isEmpty();
     }
 
-    /** What they say together: a denial of one of them takes precedence. */
+    /** Returns the combined decision; a Deny in any policy takes precedence. */
     public Decision decide(PolicyRequest request) {
         if (policies.isEmpty()) return Decision.NONE;
         for (Statement statement : about(request.action())) {
@@ -41,7 +41,11 @@ public final class PolicySet {
         return Decision.NONE;
     }
 
-    /** Those that deny come first, so that the first one that concerns a request decides. @param action in lower case */
+    /**
+     * Returns the statements for an action, Deny statements first, so that the first match decides.
+     *
+     * @param action the lowercase action
+     */
     private List<Statement> about(String action) {
         List<Statement> known = byAction.get(action);
         if (known != null) return known;

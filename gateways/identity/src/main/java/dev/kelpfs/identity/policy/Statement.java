@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * One statement of a policy. Immutable.
+ * One policy statement. Immutable.
  *
- * @param number its place in the document, from 1 on
- * @param sid its own name; empty for none
- * @param allows whether it allows or denies
- * @param actions in lower case, because they are case-insensitive
+ * @param number the 1-based position in the document
+ * @param sid the statement ID; empty if there is none
+ * @param allows true for Allow, false for Deny
+ * @param actions the actions, lowercased because they are case-insensitive
  */
 record Statement(
         int number, String sid, boolean allows, Names principals, Names actions, Names resources, List<Condition> conditions) {
@@ -29,17 +29,18 @@ record Statement(
             "Sid", "Effect", "Principal", "NotPrincipal", "Action", "NotAction", "Resource", "NotResource", "Condition");
 
     /**
-     * Empty if it would allow something but has a member that is not known.
+     * Parses a statement. Returns empty for an Allow statement with an unknown element.
      *
-     * @param number its place in the document, from 1 on
-     * @param kind the policy of an identity has no principals, because it is about that identity alone; that of a role has no resources
-     * @param unknown is told of such members
-     * @throws IllegalArgumentException if a part is missing or wrong
+     * @param number the 1-based position in the document
+     * @param kind the policy type: identity policies have no principals, since they apply only to that identity, and
+     *     trust policies have no resources
+     * @param unknown called for each unknown element
+     * @throws IllegalArgumentException if an element is missing or invalid
      */
     static Optional<Statement> of(Value value, int number, Policy.Kind kind, Consumer<String> unknown) {
         if (!value.hasStructValue()) throw new IllegalArgumentException("a statement must be a JSON object");
         Struct fields = value.getStructValue();
-        // Without a condition that is misspelt, a statement would hold for everybody.
+        // Ignoring a misspelled condition would make the statement apply to everyone.
         boolean isKnown = JsonValues.hasOnly(fields, MEMBERS, unknown);
         String effect = fields.getFieldsOrDefault("Effect", Value.getDefaultInstance()).getStringValue();
         if (!effect.equals("Allow") && !effect.equals("Deny")) {
@@ -60,7 +61,7 @@ record Statement(
         return isKnown || !statement.allows() ? Optional.of(statement) : Optional.empty();
     }
 
-    /** How people find it. */
+    /** Returns a human-readable label for this statement. */
     String name() {
         return "statement " + number + (sid.isEmpty() ? "" : " (" + sid + ")");
     }
@@ -94,19 +95,25 @@ record Statement(
         return conditions;
     }
 
-    /** An unknown operator never allows and always denies. */
+    /**
+     * Returns whether this statement applies to a request. An unknown operator never matches in an Allow and always
+     * matches in a Deny.
+     */
     boolean isAbout(PolicyRequest request) {
         return actions.contain(request.action()) && concerns(request);
     }
 
-    /** The same for a request whose action it is about. */
+    /** Like {@link #appliesTo}, but assumes that the action already matches. */
     boolean concerns(PolicyRequest request) {
         return resources.contain(request.resource(), request, !allows)
                 && principals.containAny(request.principals())
                 && conditions.stream().allMatch(condition -> condition.holds(request, !allows));
     }
 
-    /** Whether it allows something to callers that it does not name. {@code NotPrincipal} allows it to all but a few. */
+    /**
+     * Returns whether this statement grants access to callers it does not name. {@code NotPrincipal} grants it to all
+     * but a few.
+     */
     boolean isForEverybody() {
         return allows && (principals.isExcluded() || principals.patterns().contains("*"))
                 && conditions.stream().noneMatch(Condition::namesCallers);

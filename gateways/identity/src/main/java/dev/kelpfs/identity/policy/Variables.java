@@ -5,8 +5,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Replaces variables in the resources and conditions of a policy by the values of the request: {@code ${aws:username}}, or with a value
- * for requests that have none {@code ${aws:username, 'nobody'}}. {@code ${*}}, {@code ${?}} and {@code ${$}} are these characters. Pure.
+ * Substitutes request values for the variables in a policy's resources and conditions: {@code ${aws:username}}, or with
+ * a default, {@code ${aws:username, 'nobody'}}. {@code ${*}}, {@code ${?}} and {@code ${$}} stand for the literal
+ * characters. Stateless.
  *
  * <p>Source: https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_variables.html.
  */
@@ -15,7 +16,7 @@ final class Variables {
 
     private Variables() {}
 
-    /** The pattern for this request, in which the values match only themselves; empty if the request does not have one of them. */
+    /** Returns the pattern with its variables replaced by literal values, or empty if the request lacks one of them. */
     static Optional<String> fill(String pattern, PolicyRequest request) {
         if (!pattern.contains(BEGIN)) return Optional.of(pattern);
         StringBuilder filled = new StringBuilder();

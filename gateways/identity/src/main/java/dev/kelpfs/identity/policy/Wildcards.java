@@ -3,27 +3,30 @@ package dev.kelpfs.identity.policy;
 import dev.kelpfs.core.WildcardPattern;
 import java.util.stream.IntStream;
 
-/** The {@link WildcardPattern}s of policies, which can also have a star or a question mark that stands for itself. */
+/** Policy wildcards: {@link WildcardPattern}s that can also contain a literal asterisk or question mark. */
 public final class Wildcards {
-    /** Stand for a star and a question mark that match only themselves. No text has these characters. */
+    /** Placeholders for a literal asterisk and question mark. These code points do not occur in text. */
     private static final char STAR = '\uFDD0';
     private static final char MARK = '\uFDD1';
-    /** Only the last part, which is the resource, can have colons itself. */
+    /** Number of parts in an ARN. Only the last, the resource, can contain colons. */
     private static final int ARN_PARTS = 6;
 
     private Wildcards() {}
 
-    /** A pattern that matches only this text. */
+    /** Returns a pattern that matches only the given text. */
     static String literal(String text) {
         return text.replace('*', STAR).replace('?', MARK);
     }
 
-    /** A pattern as text: the opposite of {@link #literal}. */
+    /** Converts a pattern back to text; the inverse of {@link #literal}. */
     static String text(String pattern) {
         return pattern.replace(STAR, '*').replace(MARK, '?');
     }
 
-    /** Whether an ARN has this form. The parts between its colons are compared one by one, so no star stands for more than its part. */
+    /**
+     * Returns whether an ARN matches a pattern. The colon-separated parts are matched individually, so a wildcard never
+     * spans parts.
+     */
     static boolean matchesArn(String pattern, String arn) {
         String[] wanted = pattern.split(":", ARN_PARTS);
         String[] given = arn.split(":", wanted.length);

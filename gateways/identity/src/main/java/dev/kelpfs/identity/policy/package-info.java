@@ -1,6 +1,6 @@
 /**
- * Access policies in the language of AWS: statements that allow or deny actions on resources, under conditions. Start at
- * {@link dev.kelpfs.identity.policy.Policy}. What is not understood never allows anything.
+ * Access policies in the AWS policy language: statements that allow or deny actions on resources, subject to
+ * conditions. Start at {@link dev.kelpfs.identity.policy.Policy}. Anything unrecognized fails closed.
  *
  * <p>Source: docs/protocol/s3.md, Policies.
  */

@@ -8,9 +8,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The parameters of a call, by their names. Lists are {@code Name.member.1}, {@code Name.member.2} and so on. Immutable.
+ * The parameters of a call, by name. Lists are encoded as {@code Name.member.1}, {@code Name.member.2} and so on.
+ * Immutable.
  *
- * <p>All methods that want a value throw an {@link IamException} that names the parameter if it is missing or wrong.
+ * <p>Methods that require a value throw an {@link IamException} naming the parameter if it is missing or invalid.
  */
 public record CallParameters(Map<String, String> parameters) {
     private static final int MOST_PARAMETERS = 1000;
@@ -25,7 +26,7 @@ public record CallParameters(Map<String, String> parameters) {
         parameters = Map.copyOf(parameters);
     }
 
-    /** A parameter, or an empty text. */
+    /** Returns a parameter, or an empty string if it is absent. */
     public String text(String name) {
         return parameters.getOrDefault(name, "");
     }
@@ -40,24 +41,24 @@ public record CallParameters(Map<String, String> parameters) {
         return value;
     }
 
-    /** The name of a user, group, role, policy or session. */
+    /** Returns a validated user, group, role, policy or session name. */
     public String name(String parameter, int mostCharacters) {
         return checkedName(parameter, required(parameter), mostCharacters);
     }
 
-    /** The same for a name that may be missing. */
+    /** Like {@link #name}, but returns empty if the parameter is absent. */
     public Optional<String> optionalName(String parameter, int mostCharacters) {
         return text(parameter).isEmpty() ? Optional.empty() : Optional.of(name(parameter, mostCharacters));
     }
 
     private static String checkedName(String parameter, String value, int mostCharacters) {
-        // Records are files with these names.
+        // These names are used as file names for the records.
         boolean isPossible = value.length() <= mostCharacters && NAME.matcher(value).matches() && !value.startsWith(".");
         if (isPossible) return value;
         throw IamError.VALIDATION_ERROR.failure(parameter + " must consist of 1 to " + mostCharacters + " letters, digits or _+=,.@- characters and must not start with a dot, got \"" + value + "\"");
     }
 
-    /** A path, {@code /} if there is none. */
+    /** Returns a validated path, defaulting to {@code /}. */
     public String path(String parameter) {
         String path = has(parameter) ? text(parameter) : "/";
         if (PATH.matcher(path).matches() && path.length() <= MOST_PATH_CHARACTERS) return path;
@@ -65,7 +66,11 @@ public record CallParameters(Map<String, String> parameters) {
                 + " characters, got \"" + path + "\"");
     }
 
-    /** @param otherwise the value if the parameter is missing; it needs not be between the limits */
+    /**
+     * Returns an integer parameter within the given bounds.
+     *
+     * @param defaultValue returned if the parameter is absent; need not be within the bounds
+     */
     public int number(String name, int least, int most, int otherwise) {
         if (text(name).isEmpty()) return otherwise;
         String value = text(name);
@@ -80,12 +85,12 @@ public record CallParameters(Map<String, String> parameters) {
         return text(name).equalsIgnoreCase("true");
     }
 
-    /** The values of a list of texts. */
+    /** Returns the values of a string list. */
     public List<String> texts(String name) {
         return forms(name).stream().map(member -> member.required("")).toList();
     }
 
-    /** The members of a list, each with its own parameters. */
+    /** Returns the members of a list, each as its own set of parameters. */
     public List<CallParameters> forms(String name) {
         String all = name + ".member.";
         boolean hasAny = false;

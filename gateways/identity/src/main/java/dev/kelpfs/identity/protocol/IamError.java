@@ -1,6 +1,6 @@
 package dev.kelpfs.identity.protocol;
 
-/** The error codes of IAM and STS, with their HTTP statuses. Source: docs/protocol/iam.md, Errors. */
+/** IAM and STS error codes and their HTTP statuses. Source: docs/protocol/iam.md, Errors. */
 public enum IamError {
     ACCESS_DENIED("AccessDenied", 403),
     DELETE_CONFLICT("DeleteConflict", 409),
@@ -21,7 +21,7 @@ public enum IamError {
     NO_SUCH_ENTITY("NoSuchEntity", 404),
     NOT_IMPLEMENTED("NotImplemented", 501),
     PACKED_POLICY_TOO_LARGE("PackedPolicyTooLarge", 400),
-    /** Clients try it again. */
+    /** Clients retry on this error. */
     PROVIDER_UNREACHABLE("IDPCommunicationError", 400),
     SERVICE_UNAVAILABLE("ServiceUnavailable", 503),
     UNMODIFIABLE_ENTITY("UnmodifiableEntity", 400),
@@ -43,7 +43,11 @@ public enum IamError {
         return status;
     }
 
-    /** @param message what was expected, what was received, what to do */
+    /**
+     * Creates an exception for this error.
+     *
+     * @param message the expected value, the actual value and the remedy
+     */
     public IamException failure(String message) {
         return new IamException(code, status, message);
     }

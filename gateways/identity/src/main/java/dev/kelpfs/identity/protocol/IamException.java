@@ -1,13 +1,18 @@
 package dev.kelpfs.identity.protocol;
 
-/** Refuses a call of IAM or STS. */
+/** Thrown to reject an IAM or STS call. */
 public final class IamException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final String code;
     private final int status;
 
-    /** @param code that clients look at @param status of HTTP */
+    /**
+     * Creates an exception.
+     *
+     * @param code the error code that clients check
+     * @param status the HTTP status
+     */
     public IamException(String code, int status, String message) {
         super(message);
         this.code = code;
@@ -22,7 +27,7 @@ public final class IamException extends RuntimeException {
         return status;
     }
 
-    /** What was expected, what came, what to do. */
+    /** Returns the message: the expected value, the actual value and the remedy. */
     public String reason() {
         return String.valueOf(getMessage());
     }

@@ -7,23 +7,23 @@ import java.util.Collection;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Writes the document that answers a call. Names of elements are not checked; texts are escaped. For one thread. */
+/** Builds the XML response to a call. Element names are not validated; text is escaped. Not thread-safe. */
 public final class ResponseDocument {
     private final StringBuilder out = new StringBuilder(1024);
 
     private ResponseDocument() {}
 
     /**
-     * The document after a success.
+     * Returns a success response.
      *
-     * @param result writes what the call returns
+     * @param result writes the call's result
      */
     public static String of(Service service, String action, String requestId, Consumer<ResponseDocument> result) {
         return new ResponseDocument().root(service, action + "Response", answer -> answer.open(action + "Result", result)
                 .open("ResponseMetadata", metadata -> metadata.text("RequestId", requestId)));
     }
 
-    /** The document after a failure. */
+    /** Returns an error response. */
     public static String of(Service service, IamException refused, String requestId) {
         return new ResponseDocument().root(service, "ErrorResponse", answer -> answer
                 .open("Error", error -> error.text("Type", refused.status() < 500 ? "Sender" : "Receiver")
@@ -47,7 +47,11 @@ public final class ResponseDocument {
         return this;
     }
 
-    /** Writes an element. @param content writes what is in it */
+    /**
+     * Writes an element.
+     *
+     * @param content writes the element's content
+     */
     public ResponseDocument open(String name, Consumer<ResponseDocument> content) {
         content.accept(begin(name));
         return end(name);
@@ -58,7 +62,7 @@ public final class ResponseDocument {
         return end(name);
     }
 
-    /** Leaves the element out if the text is empty. */
+    /** Writes a text element unless the value is empty. */
     public ResponseDocument textIfAny(String name, String value) {
         return value.isEmpty() ? this : text(name, value);
     }
@@ -71,7 +75,7 @@ public final class ResponseDocument {
         return text(name, Boolean.toString(value));
     }
 
-    /** Writes a time as clients expect it: in UTC, without fractions of a second. */
+    /** Writes a timestamp in the format clients expect: UTC, truncated to seconds. */
     public ResponseDocument time(String name, Instant time) {
         return text(name, time.truncatedTo(ChronoUnit.SECONDS).toString());
     }
@@ -81,7 +85,7 @@ public final class ResponseDocument {
         return open(name, list -> values.forEach(value -> list.open("member", member -> content.accept(member, value))));
     }
 
-    /** Writes a list of texts. */
+    /** Writes a list of strings. */
     public ResponseDocument texts(String name, Collection<String> values) {
         return open(name, list -> values.forEach(value -> list.text("member", value)));
     }

@@ -2,7 +2,7 @@ package dev.kelpfs.identity.protocol;
 
 import java.util.Optional;
 
-/** The services that clients reach by {@code POST /}. */
+/** The services that clients call with {@code POST /}. */
 public enum Service {
     IAM("iam", "https://iam.amazonaws.com/doc/2010-05-08/"),
     STS("sts", "https://sts.amazonaws.com/doc/2011-06-15/"),
@@ -16,12 +16,12 @@ public enum Service {
         this.namespace = namespace;
     }
 
-    /** The name in signatures and in the actions of policies. */
+    /** Returns the service name used in signatures and policy actions. */
     public String code() {
         return code;
     }
 
-    /** The namespace of its documents. */
+    /** Returns the XML namespace of the service's responses. */
     public String namespace() {
         return namespace;
     }

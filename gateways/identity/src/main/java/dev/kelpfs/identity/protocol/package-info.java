@@ -1,5 +1,5 @@
 /**
- * The protocol of IAM and STS: calls as forms, answers and errors as XML documents. Start at
+ * The IAM and STS wire protocol: form-encoded requests, XML responses and errors. Start at
  * {@link dev.kelpfs.identity.protocol.CallParameters} and {@link dev.kelpfs.identity.protocol.ResponseDocument}.
  *
  * <p>Source: docs/protocol/iam.md, Calls.

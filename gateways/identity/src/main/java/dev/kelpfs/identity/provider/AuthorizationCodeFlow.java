@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Logs people in at an identity provider by their browser: the authorization code flow of OpenID Connect with PKCE. Safe for all threads;
- * each call asks the provider, and ends within some seconds.
+ * Browser login through an identity provider, using the OpenID Connect authorization code flow with PKCE. Thread-safe.
+ * Every call contacts the provider and completes within a few seconds.
  *
  * <p>Source: https://openid.net/specs/openid-connect-core-1_0.html#CodeFlowAuth, and RFC 7636.
  */
@@ -36,31 +36,35 @@ public final class AuthorizationCodeFlow {
         this.tokens = tokens;
     }
 
-    /** A secret that its file may have anew at any time. */
+    /** Reads a secret from a file that may be rotated at any time. */
     @FunctionalInterface
     public interface Secret {
         String read() throws IOException;
     }
 
     /**
-     * How a provider knows a program.
+     * A client registration at a provider.
      *
-     * @param issuer URL of the provider, exactly as its tokens name it
-     * @param secret empty text for a public client, which has none
-     * @param scopes with spaces between them, {@code openid} among them
+     * @param issuer the provider's URL, exactly as it appears in its tokens
+     * @param secret the client secret; empty for a public client
+     * @param scopes space-separated scopes, including {@code openid}
      */
     public record Client(String issuer, String id, Secret secret, String scopes) {}
 
     /**
-     * Who has logged in.
+     * A completed login.
      *
-     * @param token that of the provider, whose signature was checked
-     * @param expires until when the provider vouches for it
-     * @param renewal with which the provider can be asked again; empty if it gives none
+     * @param token the provider's ID token, with a verified signature
+     * @param expires when the token expires
+     * @param refreshToken the refresh token; empty if the provider issued none
      */
     public record Login(String token, Claims claims, Instant expires, String renewal) {}
 
-    /** The address at the provider to which the browser goes. @throws IOException if the provider does not answer, or not as it should */
+    /**
+     * Returns the provider URL to redirect the browser to.
+     *
+     * @throws IOException if the provider does not respond or its response is invalid
+     */
     public URI begin(Client client, LoginAttempt attempt) throws IOException {
         URI login = ProviderSite.read(client.issuer, documents).login();
         Map<String, String> query = new LinkedHashMap<>();
@@ -84,10 +88,10 @@ public final class AuthorizationCodeFlow {
     }
 
     /**
-     * Changes the code that the browser has brought back for who it is.
+     * Exchanges the authorization code returned by the browser for the user's identity.
      *
-     * @throws IOException if the provider does not answer
-     * @throws TokenException if it refuses, or what it says is not valid
+     * @throws IOException if the provider does not respond
+     * @throws TokenException if the provider rejects the code or returns an invalid token
      */
     public Login finish(Client client, LoginAttempt attempt, String code) throws IOException, TokenException {
         Map<String, String> fields = new LinkedHashMap<>();
@@ -96,12 +100,12 @@ public final class AuthorizationCodeFlow {
         fields.put("redirect_uri", attempt.back().toString());
         fields.put("code_verifier", attempt.verifier());
         Login login = ask(client, fields);
-        // Else a token of another login could be slipped in.
+        // Prevents injection of a token from another login.
         if (login.claims.texts("nonce").equals(List.of(attempt.nonce()))) return login;
         throw invalid("it was issued for a different login");
     }
 
-    /** Asks the provider again, without the browser. Throws as {@link #finish} does. */
+    /** Refreshes a login without the browser. Throws the same exceptions as {@link #finish}. */
     public Login renew(Client client, String renewal) throws IOException, TokenException {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("grant_type", "refresh_token");
@@ -122,7 +126,7 @@ public final class AuthorizationCodeFlow {
             if (!secret.isEmpty()) fields.put("client_secret", secret);
         }
         WebRequests.Answer answer = WebRequests.send(request.POST(BodyPublishers.ofString(form(fields))));
-        // It says nothing about the user, so that nobody is logged out by it.
+        // Provider errors and throttling say nothing about the user, so they must not log anyone out.
         boolean isBusy = answer.status() >= 500 || answer.status() == TOO_MANY_REQUESTS;
         if (isBusy) throw new IOException(site.tokens() + " returned status " + answer.status());
         try {

@@ -5,23 +5,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An issuer of tokens that is trusted. Immutable.
+ * A trusted token issuer. Immutable.
  *
- * @param issuer its URL, exactly as tokens name it
- * @param clients the ids of programs for which it may issue tokens; empty for all, where only the roles decide
- * @param keys where its public keys are; empty if the issuer itself says that
+ * @param issuer the issuer URL, exactly as it appears in tokens
+ * @param clients the client IDs for which its tokens are accepted; empty to accept any and leave the decision to the
+ *     roles
+ * @param keys the URL of its public keys; empty to use discovery
  */
 public record IdentityProvider(String issuer, List<String> clients, Optional<URI> keys) {
     public IdentityProvider {
         clients = List.copyOf(clients);
     }
 
-    /** Host and path of the issuer, which stand in its ARN and begin the names of condition keys. */
+    /** Returns the issuer's host and path, which appear in its ARN and as the prefix of its condition keys. */
     public String name() {
         return nameOf(issuer);
     }
 
-    /** @param url of an issuer */
+    /**
+     * Returns the provider name for an issuer.
+     *
+     * @param url the issuer URL
+     */
     public static String nameOf(String url) {
         return url.replaceFirst("^https?://", "").replaceFirst("/$", "");
     }

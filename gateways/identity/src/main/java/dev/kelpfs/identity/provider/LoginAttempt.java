@@ -9,24 +9,27 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * One login at an identity provider, from the way there to the way back. All that has to be random follows from one secret, which only the
- * browser keeps. Pure.
+ * The state of one login, from the redirect to the identity provider until the callback. All random values are derived
+ * from one secret, which only the browser stores. Immutable.
  *
- * @param secret 32 random bytes or more, as text
- * @param back the address to which the provider sends the browser, exactly as it is registered there
+ * @param secret at least 32 random bytes, as text
+ * @param redirectUri the URL to which the provider redirects the browser, exactly as registered with the provider
  */
 public record LoginAttempt(String secret, URI back) {
-    /** By which the browser proves that it began this login, and not a page that has sent it here. */
+    /**
+     * Returns the {@code state} value, which proves that this browser started the login rather than being sent here by
+     * another site.
+     */
     public String state() {
         return derived("state");
     }
 
-    /** Stands in the token, so that it is good for this login alone. */
+    /** Returns the nonce, which is embedded in the token to bind it to this login. */
     String nonce() {
         return derived("nonce");
     }
 
-    /** By which whoever brings the code proves that it has begun the login. */
+    /** Returns the PKCE verifier, which proves that the party redeeming the code started the login. */
     String verifier() {
         return derived("verifier");
     }
@@ -47,7 +50,7 @@ public record LoginAttempt(String secret, URI back) {
         }
     }
 
-    /** Without the secret, so that it cannot get into logs. */
+    /** Omits the secret to keep it out of logs. */
     @Override
     public String toString() {
         return "LoginAttempt[" + back + "]";

@@ -16,13 +16,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The public keys of identity providers. They are fetched when they are needed, and known ones hold on while a provider does not answer.
- * Safe for all threads.
+ * Caches the public keys of identity providers. Keys are fetched on demand, and cached keys stay in use while a
+ * provider is unreachable. Thread-safe.
  */
 final class ProviderKeys {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderKeys.class);
     private static final Duration LIFETIME = Duration.ofHours(1);
-    /** Between two requests for keys, whatever ids of keys clients make up. */
+    /** Minimum time between key fetches, even if clients send made-up key IDs. */
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     private static final Known NOTHING = new Known(List.of(), Instant.EPOCH, Instant.EPOCH);
@@ -31,7 +31,11 @@ final class ProviderKeys {
     private final InstantSource clock;
     private final Map<IdentityProvider, Known> known = new ConcurrentHashMap<>();
 
-    /** @param tried when they were last asked for, with or without success */
+    /**
+     * The cached keys of one provider.
+     *
+     * @param lastAttempt the time of the last fetch, successful or not
+     */
     private record Known(List<JWK> keys, Instant fetched, Instant tried) {}
 
     ProviderKeys(WebDocuments documents, InstantSource clock) {
@@ -39,11 +43,16 @@ final class ProviderKeys {
         this.clock = clock;
     }
 
-    /** @param keyId that a token names; empty for none @return the keys that may have signed it */
+    /**
+     * Returns the keys that may have signed a token.
+     *
+     * @param keyId the token's key ID; empty if it has none
+     * @return the candidate keys
+     */
     List<JWK> of(IdentityProvider provider, String keyId) throws TokenException {
         Instant now = clock.instant();
         Known found = known.getOrDefault(provider, NOTHING);
-        // Others who need keys of the same provider wait for the answer, too.
+        // Other threads that need this provider's keys wait for the same fetch.
         if (isWanting(found, keyId, now)) {
             found = known.compute(provider, (_, old) -> {
                 Known latest = old == null ? NOTHING : old;

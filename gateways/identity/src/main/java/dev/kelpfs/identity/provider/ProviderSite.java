@@ -9,18 +9,19 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Where an identity provider does what, as it says itself.
+ * The endpoints that an identity provider advertises in its discovery document.
  *
  * <p>Source: https://openid.net/specs/openid-connect-discovery-1_0.html#ProviderMetadata.
  *
- * @param login where browsers go
- * @param tokens where programs change codes for tokens
- * @param takesBasic whether programs can show their secret there by a header, else in the form
+ * @param login the authorization endpoint, to which browsers are redirected
+ * @param tokens the token endpoint, where clients exchange codes for tokens
+ * @param supportsBasicAuth whether the token endpoint accepts the client secret in a header; otherwise it is sent in
+ *     the form
  */
 record ProviderSite(URI login, URI tokens, boolean takesBasic) {
     private static final String BASIC = "client_secret_basic";
 
-    /** Where an issuer says it. */
+    /** Returns the URL of an issuer's discovery document. */
     static URI configuration(String issuer) {
         return URI.create(issuer.replaceFirst("/$", "") + "/.well-known/openid-configuration");
     }
@@ -45,10 +46,10 @@ record ProviderSite(URI login, URI tokens, boolean takesBasic) {
     }
 
     /**
-     * A URL that a server may ask because a provider says so. Users can register any provider, and servers behind this one do things when
-     * they are asked with a query.
+     * Validates a provider-supplied URL before the server requests it. This guards against SSRF: users can register any
+     * provider, and a query string could trigger actions on internal servers.
      *
-     * @throws IOException if it is none
+     * @throws IOException if the URL is not allowed
      */
     static URI asked(URI configuration, String url) throws IOException {
         URI found = web(url);

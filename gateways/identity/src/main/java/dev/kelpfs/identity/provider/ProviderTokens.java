@@ -23,12 +23,12 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Checks tokens of identity providers: signature, issuer, program and time. Safe for all threads.
+ * Validates identity provider tokens: signature, issuer, audience and validity period. Thread-safe.
  *
  * <p>Source: https://openid.net/specs/openid-connect-core-1_0.html#IDTokenValidation.
  */
 public final class ProviderTokens {
-    /** For clocks that differ. */
+    /** Allowed clock skew. */
     private static final Duration TOLERANCE = Duration.ofMinutes(1);
     private static final Set<JWSAlgorithm> OF_RSA = Set.of(JWSAlgorithm.RS256, JWSAlgorithm.RS384, JWSAlgorithm.RS512);
     private static final Set<JWSAlgorithm> OF_CURVES = Set.of(JWSAlgorithm.ES256, JWSAlgorithm.ES384, JWSAlgorithm.ES512);
@@ -42,16 +42,16 @@ public final class ProviderTokens {
     }
 
     /**
-     * What a valid token says.
+     * The claims of a validated token.
      *
-     * @param claims texts, numbers, lists and objects by their names
+     * @param claims strings, numbers, lists and objects, by claim name
      */
     public record Claims(IdentityProvider provider, String subject, List<String> audience, Map<String, Object> claims) {
         public Claims {
             audience = List.copyOf(audience);
         }
 
-        /** The texts of a claim; empty if it is missing or no text. */
+        /** Returns a claim's values as strings, or an empty list if it is missing or has no string form. */
         public List<String> texts(String name) {
             return switch (claims.get(name)) {
                 case Collection<?> all -> all.stream().filter(String.class::isInstance).map(String.class::cast).toList();
@@ -63,11 +63,15 @@ public final class ProviderTokens {
         }
     }
 
-    /** @param providers finds the trusted provider with an issuer's URL */
+    /**
+     * Validates a token and returns its claims.
+     *
+     * @param providers looks up the trusted provider for an issuer URL
+     */
     public Claims check(String token, Function<String, Optional<IdentityProvider>> providers) throws TokenException {
         try {
             SignedJWT signed = SignedJWT.parse(token);
-            // Says only whose key has to fit; everything else is read after the signature was checked.
+            // The unverified issuer only selects the key; all other claims are read after the signature is verified.
             String issuer = Optional.ofNullable(signed.getJWTClaimsSet().getIssuer()).orElse("");
             IdentityProvider provider = providers.apply(issuer).orElseThrow(
                     () -> invalid("issuer " + issuer + " is not a registered provider"));
@@ -98,7 +102,7 @@ public final class ProviderTokens {
                 };
                 if (isRight) return true;
             } catch (JOSEException otherKind) {
-                // Such a key has not signed it, a key of another curve for example.
+                // This key cannot have signed the token; for example, it uses a different curve.
             }
         }
         return false;

@@ -1,6 +1,6 @@
 package dev.kelpfs.identity.provider;
 
-/** A token is not accepted. */
+/** Thrown when a token is rejected. */
 public final class TokenException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -1,10 +1,10 @@
 package dev.kelpfs.identity.provider;
 
-/** Why a token is not accepted. */
+/** The reason a token was rejected. */
 public enum TokenProblem {
-    /** Unreadable, not signed by the issuer, or for another program. */
+    /** The token is malformed, not signed by the issuer, or issued for a different client. */
     INVALID,
     EXPIRED,
-    /** The keys of the issuer cannot be had now. The same token may be accepted later. */
+    /** The issuer's keys are currently unavailable. The same token may be accepted later. */
     NO_KEYS
 }

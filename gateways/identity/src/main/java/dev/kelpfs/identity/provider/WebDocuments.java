@@ -9,7 +9,7 @@ import java.net.http.HttpRequest;
 public interface WebDocuments {
     String get(URI url) throws IOException;
 
-    /** Fetches them over the network, each within some seconds. */
+    /** Returns an implementation that fetches over the network, with a timeout of a few seconds. */
     static WebDocuments online() {
         return url -> {
             WebRequests.Answer answer = WebRequests.send(HttpRequest.newBuilder(url));

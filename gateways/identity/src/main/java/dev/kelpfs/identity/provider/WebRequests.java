@@ -10,7 +10,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** Requests to identity providers, each for some seconds at most. They follow no redirects. */
+/** Sends HTTP requests to identity providers, with a timeout of a few seconds. Redirects are not followed. */
 final class WebRequests {
     static final Duration LONGEST = Duration.ofSeconds(5);
     private static final int MOST_BYTES = 1 << 20;
@@ -29,7 +29,7 @@ final class WebRequests {
                 return new Answer(response.statusCode(), new String(bytes, StandardCharsets.UTF_8));
             }
         } catch (IOException failed) {
-            // Java names no reason if nobody listens there.
+            // The JDK's exception has no message when the connection is refused.
             throw failed.getMessage() == null ? new IOException(request.uri() + " is unreachable", failed) : failed;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

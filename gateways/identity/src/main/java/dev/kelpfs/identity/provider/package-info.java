@@ -1,6 +1,7 @@
 /**
- * Tokens of identity providers (OpenID Connect): which are valid, and what they say. Start at
- * {@link dev.kelpfs.identity.provider.ProviderTokens}; {@link dev.kelpfs.identity.provider.AuthorizationCodeFlow} gets them for people.
+ * Validation of OpenID Connect tokens and access to their claims. Start at
+ * {@link dev.kelpfs.identity.provider.ProviderTokens}; {@link dev.kelpfs.identity.provider.AuthorizationCodeFlow}
+ * obtains tokens for interactive users.
  *
  * <p>Source: docs/protocol/iam.md, Web identities.
  */

@@ -17,12 +17,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds who acts in a session, and with which rights. Pure. */
+/** Resolves the identity and permissions of a session. Stateless. */
 public final class SessionIdentity {
     private SessionIdentity() {}
 
     /**
-     * The identity of a session; empty if its role, its user or the access key that asked for it is gone or disabled.
+     * Returns a session's identity, or empty if its role, its user or the access key that requested it has been deleted
+     * or disabled.
      *
      * @param all the current identities
      */
@@ -40,7 +41,7 @@ public final class SessionIdentity {
         return user.map(known -> known.as(ofStranger(known.principal().account(), session, keys, limits(session, all))));
     }
 
-    /** Somebody whose token names policies. One that is gone allows nothing. */
+    /** Returns the identity for a web token that lists policies. A deleted policy grants nothing. */
     private static Identity ofWeb(IamSession session, Map<String, List<String>> keys, Identities all) {
         List<Policy> granted = session.getGrantedPolicyNamesList().stream().flatMap(name -> all.policy(name).stream()).toList();
         Principal principal = ofStranger(Principal.DEFAULT_ACCOUNT, session, keys, limits(session, all));
@@ -50,7 +51,7 @@ public final class SessionIdentity {
 
     private static Map<String, List<String>> keys(IamSession session) {
         Map<String, List<String>> keys = new HashMap<>();
-        // An identity provider can give several values for one key.
+        // An identity provider can supply several values for one key.
         for (UserTag tag : session.getTagsList()) {
             Principal.tagKeys(Map.of(tag.getKey(), tag.getValue())).forEach((key, values) -> keys.merge(
                     key, values, (old, more) -> Stream.concat(old.stream(), more.stream()).toList()));
@@ -63,7 +64,10 @@ public final class SessionIdentity {
         return keys;
     }
 
-    /** A policy that is gone denies everything, because it may have been the narrowest. */
+    /**
+     * Returns the session policies. A deleted policy denies everything, because it may have been the most restrictive
+     * one.
+     */
     private static List<Policy> limits(IamSession session, Identities all) {
         List<Policy> limits = new ArrayList<>();
         for (String document : session.getPoliciesList()) limits.add(Policy.storedOfIdentity(document, checkedWhenItWasMade -> { }));

@@ -15,8 +15,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The token of a session, in Base64 for URLs: 32 bytes of HMAC-SHA256, then an {@link IamSession}. The secret key of the session is not in
- * it, but follows from its access key and the key of the servers. So the token alone is worth nothing. Pure.
+ * Encodes and decodes session tokens: URL-safe Base64 of a 32-byte HMAC-SHA256 followed by an {@link IamSession}. The
+ * session's secret key is not in the token but derived from its access key and the servers' signing key, so the token
+ * alone is useless. Stateless.
  *
  * <p>Source: docs/protocol/iam.md, Sessions.
  */
@@ -25,12 +26,18 @@ public final class SessionToken {
     private static final int SECRET_CHARACTERS = 40;
     private static final int MOST_CHARACTERS = 8192;
     private static final String ALGORITHM = "HmacSHA256";
-    /** Copied for each use, because the search for a provider takes longer than a code. Never updated. */
+    /**
+     * Prototype that is cloned for each use, because the provider lookup is slower than computing a MAC. Never mutated.
+     */
     private static final Mac MAC = newMac();
 
     private SessionToken() {}
 
-    /** @param key is named in the session, too */
+    /**
+     * Returns the signed token for a session.
+     *
+     * @param key the signing key, whose ID is also recorded in the session
+     */
     public static String of(IamSession session, IamSessionKey key) {
         byte[] content = session.toByteArray();
         byte[] token = Arrays.copyOf(mac(key, "token", content), MAC_BYTES + content.length);
@@ -38,7 +45,7 @@ public final class SessionToken {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(token);
     }
 
-    /** The session of a token; empty if none of these keys has signed it. It may have expired. */
+    /** Returns the session in a token, or empty if none of the keys signed it. Does not check expiry. */
     public static Optional<IamSession> read(String token, List<IamSessionKey> keys) {
         if (token.length() > MOST_CHARACTERS) return Optional.empty();
         byte[] bytes;
@@ -58,7 +65,11 @@ public final class SessionToken {
         }
     }
 
-    /** The access key of a session, with its secret. @param key that signed the session */
+    /**
+     * Returns a session's access key, including its secret.
+     *
+     * @param key the key that signed the session
+     */
     public static AccessKey accessKey(IamSession session, IamSessionKey key) {
         byte[] secret = mac(key, "secret", session.getAccessKey().getBytes(StandardCharsets.UTF_8));
         return new AccessKey(session.getAccessKey(), Base64.getEncoder().encodeToString(secret).substring(0, SECRET_CHARACTERS));
@@ -67,7 +78,7 @@ public final class SessionToken {
     private static Mac newMac() {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
-            // Only then it can be copied.
+            // A Mac must be initialized before it can be cloned.
             mac.init(new SecretKeySpec(new byte[1], ALGORITHM));
             return mac;
         } catch (GeneralSecurityException impossible) {
@@ -75,7 +86,11 @@ public final class SessionToken {
         }
     }
 
-    /** @param purpose keeps a token from being a secret */
+    /**
+     * Computes an HMAC.
+     *
+     * @param purpose domain separator, so that a token MAC can never double as a secret
+     */
     private static byte[] mac(IamSessionKey key, String purpose, byte[] content) {
         try {
             Mac mac = (Mac) MAC.clone();

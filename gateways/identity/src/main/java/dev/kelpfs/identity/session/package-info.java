@@ -1,5 +1,6 @@
 /**
- * Sessions of STS: keys for a while, which no server has to remember. Start at {@link dev.kelpfs.identity.session.SessionToken}. Pure.
+ * STS sessions: temporary credentials that need no server-side state. Start at
+ * {@link dev.kelpfs.identity.session.SessionToken}. Free of side effects.
  *
  * <p>Source: docs/protocol/iam.md, Sessions.
  */

@@ -12,18 +12,19 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The account whose records a call reads and changes. Those of others do not exist for it. Immutable.
+ * The account whose records a call reads and modifies. Other accounts' records are invisible to it. Immutable.
  *
- * @param separate number of an account with a root user of its own; empty for the common one
- * @param number as it is in ARNs; empty for callers outside of accounts, as in Ceph
+ * @param separate the number of an account with its own root user; empty for the shared account
+ * @param number the account number in ARNs; empty for callers without an account, as in Ceph
  */
 public record IamAccount(String separate, String number) {
     public static final IamAccount COMMON = new IamAccount("", Principal.DEFAULT_ACCOUNT);
     /**
-     * Most records of each kind in an account with a root user, who may be a customer: all gateways keep those of all accounts in memory.
+     * Maximum number of records of each kind in an account with a root user. Such an account may belong to a tenant,
+     * and every gateway keeps all accounts' records in memory.
      */
     public static final int MOST_RECORDS = 5000;
-    /** Fields of records with their own name, or with names of others. */
+    /** Record fields that contain the record's own name or the names of other records. */
     private static final List<String> NAMES = List.of("name", "members", "policy_names");
 
     public static IamAccount of(Identity caller) {
@@ -35,38 +36,47 @@ public record IamAccount(String separate, String number) {
         return role.account().isSeparate() ? separate(role.account().id()) : COMMON;
     }
 
-    /** @param number of an account with a root user of its own */
+    /**
+     * Returns a separate account.
+     *
+     * @param number the number of an account with its own root user
+     */
     public static IamAccount separate(String number) {
         return new IamAccount(number, number);
     }
 
-    /** Whether the number in an ARN means this account. */
+    /** Returns whether the account number in an ARN refers to this account. */
     public boolean isOwn(String other) {
         return other.equals(number) || (separate.isEmpty() && (other.isEmpty() || other.equals(Principal.DEFAULT_ACCOUNT)));
     }
 
-    /** @param records that it has of a kind @throws dev.kelpfs.identity.protocol.IamException LimitExceeded if there can be no more */
+    /**
+     * Checks that one more record fits within the quota.
+     *
+     * @param records the current number of records of this kind
+     * @throws dev.kelpfs.identity.protocol.IamException LimitExceeded if the quota is reached
+     */
     public void requireRoom(String kind, int records) {
         if (separate.isEmpty() || records < MOST_RECORDS) return;
         throw IamError.LIMIT_EXCEEDED.failure("an account can have at most " + MOST_RECORDS + " " + kind + " records");
     }
 
-    /** The name of a record among those of all accounts. */
+    /** Returns a record's stored name, which is unique across accounts. */
     public String stored(String name) {
         return BuiltInPolicies.ALL.containsKey(name) ? name : new AccountName(separate, name).stored();
     }
 
-    /** Whether a record is of this account. */
+    /** Returns whether a record belongs to this account. */
     public boolean holds(AccountName name) {
         return name.account().equals(separate);
     }
 
-    /** A record as it is stored. */
+    /** Converts a record to its stored form. */
     <M extends Message> M stored(M record) {
         return separate.isEmpty() ? record : renamed(record, this::stored);
     }
 
-    /** A record as the users of the account know it. */
+    /** Converts a record to the form that the account's users see. */
     <M extends Message> M shown(M record) {
         return separate.isEmpty() ? record : renamed(record, name -> AccountName.of(name).name());
     }

@@ -28,22 +28,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reads and changes the files of one account in {@code /etc/iam}, where all gateways see a change. Safe for all threads.
+ * Reads and modifies one account's files in {@code /etc/iam}, where changes are visible to all gateways. Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Identities.
  */
 public final class IamFiles {
-    /** The attribute with an {@link IamDetails}. */
+    /** Name of the attribute that holds an {@link IamDetails}. */
     static final String DETAILS = "Kelp-Iam";
     private static final int FILE_MODE = 0600;
-    /** Of listings. Names differ by more than their case. */
+    /** Sort order for listings. Names are unique regardless of case. */
     private static final Comparator<String> ORDER = String.CASE_INSENSITIVE_ORDER.thenComparing(Comparator.naturalOrder());
 
     private final FileTree files;
     private final InstantSource clock;
     private final IamAccount account;
 
-    /** Those of the common account. */
+    /** Creates an instance for the shared account. */
     public IamFiles(FileTree files, InstantSource clock) {
         this(files, clock, IamAccount.COMMON);
     }
@@ -67,13 +67,13 @@ public final class IamFiles {
         return file.isEmpty() ? Optional.empty() : Optional.of(read(kind, file.get()));
     }
 
-    /** The name as it is stored, if a record has it in another case; else the name itself. */
+    /** Returns the stored spelling of a name if a record matches it case-insensitively, otherwise the name itself. */
     public String nameInItsCase(RecordKind<?> kind, String name) throws IOException {
         if (files.find(path(kind, name)).isPresent()) return name;
         return names(kind).keySet().stream().filter(name::equalsIgnoreCase).findFirst().orElse(name);
     }
 
-    /** The files of this account, by the names of their records, without the one of its root user. */
+    /** Returns this account's files by record name, excluding its root user. */
     private SortedMap<String, Entry> names(RecordKind<?> kind) throws IOException {
         SortedMap<String, Entry> found = new TreeMap<>(ORDER);
         files.list(kind.directory(), NameRange.ALL, file -> {
@@ -85,12 +85,16 @@ public final class IamFiles {
         return found;
     }
 
-    /** @throws dev.kelpfs.identity.protocol.IamException NoSuchEntity */
+    /**
+     * Returns a record that must exist.
+     *
+     * @throws dev.kelpfs.identity.protocol.IamException NoSuchEntity
+     */
     public <M extends Message> StoredRecord<M> require(RecordKind<M> kind, String name) throws IOException {
         return find(kind, name).orElseThrow(() -> missing(kind, name));
     }
 
-    /** Those of these records that exist. */
+    /** Returns the named records, skipping any that do not exist. */
     public <M extends Message> List<StoredRecord<M>> findAll(RecordKind<M> kind, List<String> names) throws IOException {
         List<StoredRecord<M>> found = new ArrayList<>();
         for (String name : names) find(kind, name).ifPresent(found::add);
@@ -102,9 +106,9 @@ public final class IamFiles {
     }
 
     /**
-     * Visits records in the order of their names, whatever the case of these, until the visitor returns false.
+     * Visits records in case-insensitive name order until the visitor returns false.
      *
-     * @param after the first name comes behind it
+     * @param after the name to start after (exclusive)
      */
     public <M extends Message> void list(RecordKind<M> kind, String after, Visitor<M> visitor) throws IOException {
         for (Map.Entry<String, Entry> each : names(kind).entrySet()) {
@@ -115,7 +119,7 @@ public final class IamFiles {
     /** Receives records. */
     @FunctionalInterface
     public interface Visitor<M extends Message> {
-        /** Returns false to end the visit. */
+        /** Returns false to stop the iteration. */
         boolean visit(StoredRecord<M> record) throws IOException;
     }
 
@@ -124,7 +128,10 @@ public final class IamFiles {
         return new StoredRecord<>(AccountName.of(name).name(), account.shown(kind.parse(name, text(files, file))), details(file));
     }
 
-    /** What the attribute says; with path and time of creation in any case, because records of SeaweedFS have no attribute. */
+    /**
+     * Returns the details attribute of a file. The path and creation time are always filled in, because SeaweedFS
+     * records have no such attribute.
+     */
     static IamDetails details(Entry file) throws IOException {
         ByteString stored = file.getExtendedOrDefault(DETAILS, ByteString.EMPTY);
         try {
@@ -145,7 +152,7 @@ public final class IamFiles {
         }
     }
 
-    /** A transaction. For the thread that runs the {@link Step}. */
+    /** A transaction. Confined to the thread that runs the {@link Step}. */
     public final class Transaction {
         private final FileTree.Changes changes;
 
@@ -158,13 +165,17 @@ public final class IamFiles {
             return file.isEmpty() ? Optional.empty() : Optional.of(read(kind, file.get()));
         }
 
-        /** @throws dev.kelpfs.identity.protocol.IamException NoSuchEntity */
+        /**
+         * Returns a record that must exist.
+         *
+         * @throws dev.kelpfs.identity.protocol.IamException NoSuchEntity
+         */
         public <M extends Message> StoredRecord<M> require(RecordKind<M> kind, String name) throws IOException {
             return find(kind, name).orElseThrow(() -> missing(kind, name));
         }
 
         /**
-         * Makes sure that there is no such record, not even one of which only the case of the name differs.
+         * Checks that no record has this name, ignoring case.
          *
          * @throws dev.kelpfs.identity.protocol.IamException EntityAlreadyExists
          */
@@ -187,7 +198,7 @@ public final class IamFiles {
             changes.delete(path(kind, name));
         }
 
-        /** The name of a record among those of all accounts. */
+        /** Returns a record's stored name, which is unique across accounts. */
         String stored(String name) {
             return account.stored(name);
         }
@@ -217,13 +228,16 @@ public final class IamFiles {
         }
     }
 
-    /** Changes records. It may run more than once, so it must not have other side effects. If it throws, nothing is changed. */
+    /**
+     * The body of a transaction. It may be retried, so it must have no other side effects. If it throws, nothing is
+     * changed.
+     */
     @FunctionalInterface
     public interface Step<T> {
         T run(Transaction transaction) throws IOException;
     }
 
-    /** Runs several changes atomically. */
+    /** Applies several changes atomically. */
     public <T> T change(Step<T> step) throws IOException {
         return files.change(List.of(), changes -> step.run(new Transaction(changes)));
     }

@@ -28,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads users, groups, roles, service accounts and policies from the filer: one JSON file for each.
+ * Reads users, groups, roles, service accounts and policies from the filer, where each is one JSON file.
  *
  * <p>Source: docs/protocol/s3.md, Identities.
  */
@@ -40,13 +40,13 @@ record IdentityRecords(FileTree files) {
     private static final EntryPath ROLES = EntryPath.parse("/etc/iam/roles");
     private static final EntryPath SESSION_KEYS = EntryPath.parse("/etc/iam/session-keys.json");
     private static final EntryPath SERVICE_ACCOUNTS = EntryPath.parse("/etc/iam/service_accounts");
-    /** Early policies, and still those that belong to one user or group alone. */
+    /** The file that holds legacy policies and the inline policies of users and groups. */
     static final EntryPath INLINE = EntryPath.parse("/etc/iam/policies.json");
     static final List<EntryPath> DIRECTORIES = List.of(
             IDENTITIES, POLICIES, GROUPS, ROLES, SERVICE_ACCOUNTS, INLINE.parent());
     private static final Logger LOG = LoggerFactory.getLogger(IdentityRecords.class);
 
-    /** Everything that is stored. A file that is not valid is left out and reported; so is a policy that is not understood. */
+    /** Reads all stored records. Invalid files and unparsable policies are logged and skipped. */
     StoredIam read() throws IOException {
         S3ApiConfiguration.Builder all = S3ApiConfiguration.newBuilder();
         Map<String, IamDetails> users = new HashMap<>();
@@ -75,7 +75,7 @@ record IdentityRecords(FileTree files) {
         return new StoredIam(all.build(), roles, users, ofRoles);
     }
 
-    /** The keys that sign sessions; none before the first session. */
+    /** Returns the session signing keys; empty until the first session is issued. */
     IamSessionKeys sessionKeys() throws IOException {
         Optional<Entry> file = files.find(SESSION_KEYS);
         IamSessionKeys.Builder keys = IamSessionKeys.newBuilder();
@@ -83,7 +83,11 @@ record IdentityRecords(FileTree files) {
         return keys.build();
     }
 
-    /** Stores a first key, unless another gateway has done so. @return the keys that are stored now */
+    /**
+     * Stores the initial signing key, unless another gateway already has.
+     *
+     * @return the keys now stored
+     */
     IamSessionKeys makeSessionKey(IamFiles all, IamSessionKey first) throws IOException {
         return all.change(transaction -> {
             if (transaction.exists(SESSION_KEYS)) return sessionKeys();
@@ -98,7 +102,10 @@ record IdentityRecords(FileTree files) {
         Policy.storedOfIdentity(document, problem -> LOG.error("cannot parse user policy {}: {}", name, problem));
     }
 
-    /** Attaches policies that have no file of their own. Their names here have a slash, which those of others cannot have. */
+    /**
+     * Attaches the policies that have no file of their own. Their generated names contain a slash, so they cannot
+     * collide with other policy names.
+     */
     private static void addInline(S3ApiConfiguration.Builder all, String json) throws IOException {
         Struct.Builder file = Struct.newBuilder();
         try {

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The policies that belong to one user or group alone. All of them are in one file, {@code /etc/iam/policies.json}, as SeaweedFS has them.
- * What else is in it stays.
+ * The inline policies of users and groups. As in SeaweedFS, all of them are stored in one file,
+ * {@code /etc/iam/policies.json}; its other content is preserved.
  *
  * <p>Source: docs/protocol/s3.md, Identities.
  */
@@ -26,9 +26,9 @@ public enum InlinePolicies {
     OF_USERS("inlinePolicies"),
     OF_GROUPS("groupInlinePolicies");
 
-    /** It is read whole after each change. */
+    /** Size limit for the file, which is reread in full after every change. */
     private static final int MOST_BYTES = 4 << 20;
-    /** Of an account with a root user, so that others can still add some. */
+    /** Limit for one account with a root user, which leaves space for other accounts. */
     private static final int MOST_BYTES_OF_ACCOUNT = MOST_BYTES / 8;
 
     private final String member;
@@ -37,12 +37,12 @@ public enum InlinePolicies {
         this.member = member;
     }
 
-    /** The documents of a user or group, by their names. */
+    /** Returns the policy documents of a user or group, by policy name. */
     public Map<String, String> of(IamFiles.Transaction transaction, String holder) throws IOException {
         return requireNonNull(of(transaction, List.of(holder)).get(holder));
     }
 
-    /** The documents of each of these users or groups. The file is read once. */
+    /** Returns the policy documents of several users or groups, reading the file only once. */
     public Map<String, Map<String, String>> of(IamFiles.Transaction transaction, Collection<String> holders) throws IOException {
         Map<String, Value> all = fields(read(transaction), member);
         Map<String, Map<String, String>> found = new HashMap<>();

@@ -26,14 +26,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * When each access key was used last, to the minute. Operators look at it before they delete a key. Each gateway writes a file of its own
- * once a minute, if there is something new. Safe for all threads.
+ * Tracks when each access key was last used, to the minute, so that operators can check before deleting a key. Each
+ * gateway writes its own file once a minute if anything has changed. Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Identities.
  */
 public final class KeyUses {
     private static final Logger LOG = LoggerFactory.getLogger(KeyUses.class);
-    /** Not below {@code /etc/iam}, where gateways read everything again after a change. */
+    /** Kept outside {@code /etc/iam}, where any change makes the gateways reload everything. */
     private static final EntryPath DIRECTORY = EntryPath.parse("/etc/s3/key-uses");
     private static final Duration PAUSE = Duration.ofMinutes(1);
     private static final Duration LAST_WRITE = Duration.ofSeconds(2);
@@ -42,10 +42,9 @@ public final class KeyUses {
 
     private final FileTree files;
     private final InstantSource clock;
-    /** In seconds since 1970. */
+    /** Last use of each key, in epoch seconds. */
     private final Map<String, Long> uses = new ConcurrentHashMap<>();
     private volatile boolean isChanged;
-    /** Guarded by this. */
     @GuardedBy("this")
     private boolean hasReadOwn;
 
@@ -54,7 +53,7 @@ public final class KeyUses {
         this.clock = clock;
     }
 
-    /** Notes that a key is used now. Costs next to nothing if it was used a moment ago, too. */
+    /** Records a use of a key. Nearly free if the key was used recently. */
     public void note(String accessKeyId) {
         long now = clock.instant().getEpochSecond();
         Long before = uses.get(accessKeyId);
@@ -64,7 +63,7 @@ public final class KeyUses {
         isChanged = true;
     }
 
-    /** When a key was used last at any gateway; empty if never. */
+    /** Returns when a key was last used on any gateway, or empty if it never was. */
     public Optional<Instant> last(String accessKeyId) throws IOException {
         List<Long> found = new ArrayList<>();
         if (uses.containsKey(accessKeyId)) found.add(uses.get(accessKeyId));
@@ -88,9 +87,9 @@ public final class KeyUses {
     }
 
     /**
-     * Writes the uses once a minute until it is closed.
+     * Starts persisting usage once a minute until the returned handle is closed.
      *
-     * @param gateway name of this one, which no other has
+     * @param gateway this gateway's unique name
      */
     public Closeable keep(String gateway, Ticker ticker) {
         EntryPath file = DIRECTORY.child(gateway.replace('/', '_') + RecordKind.END);
@@ -115,7 +114,7 @@ public final class KeyUses {
         }
     }
 
-    /** What this gateway wrote before it was started. */
+    /** Merges in what this gateway wrote before it restarted. */
     @GuardedBy("this")
     private void readOwn(EntryPath path) throws IOException {
         if (hasReadOwn) return;

@@ -2,19 +2,19 @@ package dev.kelpfs.identity.stored;
 
 import java.util.random.RandomGenerator;
 
-/** Makes random ids and secrets, in the form of those of AWS. Safe for all threads if the source is. */
+/** Generates random IDs and secrets in the AWS format. Thread-safe if the random generator is. */
 public record NewKeys(RandomGenerator random) {
     static final int ID_LENGTH = 20;
     private static final String ID_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
     private static final String SECRET_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
     private static final int SECRET_LENGTH = 40;
 
-    /** An id that begins with four letters that say what it is of: {@code AKIA…} is an access key. */
+    /** Returns an ID with a four-letter type prefix, such as {@code AKIA…} for an access key. */
     public String id(String start) {
         return start + letters(ID_LENGTH - start.length());
     }
 
-    /** A secret access key. */
+    /** Returns a new secret access key. */
     public String secret() {
         StringBuilder out = new StringBuilder(SECRET_LENGTH);
         while (out.length() < SECRET_LENGTH) out.append(SECRET_LETTERS.charAt(random.nextInt(SECRET_LETTERS.length())));
@@ -23,7 +23,7 @@ public record NewKeys(RandomGenerator random) {
 
     String letters(int length) {
         StringBuilder out = new StringBuilder(length);
-        // The source is asked once, as it has a lock. There are 32 letters, so none is more likely than others.
+        // Call the generator only once, since it takes a lock. The alphabet has 32 characters, so masking is unbiased.
         for (byte each : bytes(length)) out.append(ID_LETTERS.charAt(each & ID_LETTERS.length() - 1));
         return out.toString();
     }

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A kind of records in {@code /etc/iam}: a directory with one JSON file for each.
+ * A kind of record in {@code /etc/iam}, stored as a directory with one JSON file per record.
  *
  * <p>Source: docs/protocol/s3.md, Identities.
  */
@@ -24,12 +24,12 @@ public final class RecordKind<M extends Message> {
     public static final RecordKind<Group> GROUPS = of("group", "groups", Group::newBuilder);
     public static final RecordKind<IamRole> ROLES = of("role", "roles", IamRole::newBuilder);
     public static final RecordKind<IamProvider> PROVIDERS = of("oidc-provider", "oidc-providers", IamProvider::newBuilder);
-    /** The document is the file. */
+    /** Policies, whose file content is the policy document itself. */
     public static final RecordKind<Policy> POLICIES = new RecordKind<>(
             "policy", "policies", (name, text) -> Policy.newBuilder().setName(name).setContent(text).build(), Policy::getContent);
 
     static final String END = ".json";
-    /** Only the names of identity providers have slashes. */
+    /** Escaped slash. Only identity provider names contain slashes. */
     private static final String SLASH = "%2F";
 
     private final String word;
@@ -66,7 +66,7 @@ public final class RecordKind<M extends Message> {
         }
     }
 
-    /** What people call such a record. */
+    /** Returns the human-readable name of this kind. */
     public String word() {
         return word;
     }
@@ -79,7 +79,7 @@ public final class RecordKind<M extends Message> {
         return directory.child(name.replace("/", SLASH) + END);
     }
 
-    /** The name of the record in a file. */
+    /** Returns the record name for a file name. */
     String name(String file) {
         return file.substring(0, file.length() - END.length()).replace(SLASH, "/");
     }

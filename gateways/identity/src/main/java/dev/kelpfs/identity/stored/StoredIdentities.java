@@ -35,21 +35,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The current identities: the configured ones, and those stored in the filer, which are reloaded after changes. If
- * there are none at the first start, one is created. Safe for all threads.
+ * The current identities: the configured ones plus those stored in the filer, which are reloaded when they change. If
+ * there are none on first startup, one is created. Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Identities.
  */
 public final class StoredIdentities implements Supplier<Identities> {
     private static final Logger LOG = LoggerFactory.getLogger(StoredIdentities.class);
-    /** Name of the identity that is created at the first start. */
+    /** Tag that marks the identity created on first startup. */
     private static final String FIRST = "kelp-first-key";
     private static final String FIRST_NAME = "admin";
     private static final int MOST_SESSIONS = 10_000;
     private static final int MOST_UNKNOWN_KEYS = 10_000;
     private static final long UNKNOWN_SECONDS = 2;
     private static final int SIGNING_KEY_BYTES = 32;
-    /** How long gateways that start together may take to agree on the first key. */
+    /** How long gateways that start concurrently may take to agree on the first key. */
     private static final Duration AGREEMENT = Duration.ofMinutes(1);
 
     private final IdentityRecords records;
@@ -59,11 +59,11 @@ public final class StoredIdentities implements Supplier<Identities> {
     private final NewKeys newKeys;
     private final KeyUses uses;
     /**
-     * Access keys that the filer does not have, with the time of the search. So a program with an old key does not cause a search for each
-     * request.
+     * Negative cache: access keys not found in the filer, with the time of the lookup. Keeps a client with a stale key
+     * from triggering a lookup on every request.
      */
     private final Map<String, Instant> unknown = new ConcurrentHashMap<>();
-    /** Guarded by this, as the next one. */
+    /** So is {@code announcedUntil}. */
     @GuardedBy("this")
     private Consumer<AccessKey> announcer = _ -> { };
     @GuardedBy("this")
@@ -71,16 +71,22 @@ public final class StoredIdentities implements Supplier<Identities> {
     private volatile State state = new State(Identities.NONE, Optional.empty(), Long.MAX_VALUE, List.of(), new ConcurrentHashMap<>(), 0);
 
     /**
-     * @param first the key created at the first start, as long as there are no other identities
-     * @param expiry when the next service account expires, in seconds since 1970
-     * @param signing the keys that sign sessions
-     * @param sessions sessions that were seen since, by their tokens
-     * @param loads how often the identities were read
+     * A snapshot of the loaded identities.
+     *
+     * @param first the key created on first startup, as long as no other identities exist
+     * @param expiry when the next service account expires, in epoch seconds
+     * @param signing the session signing keys
+     * @param sessions sessions seen since this snapshot was loaded, by token
+     * @param loads the number of loads so far
      */
     private record State(
             Identities all, Optional<AccessKey> first, long expiry, List<IamSessionKey> signing, Map<String, Seen> sessions, long loads) {}
 
-    /** @param expires in seconds since 1970 */
+    /**
+     * A verified session.
+     *
+     * @param expires the expiry time in epoch seconds
+     */
     private record Seen(KeyHolder holder, long expires) {}
 
     private StoredIdentities(FileTree tree, Identities configured, InstantSource clock, NewKeys newKeys) {
@@ -92,12 +98,16 @@ public final class StoredIdentities implements Supplier<Identities> {
         this.uses = new KeyUses(tree, clock);
     }
 
-    /** The identities as they are now, for tools: none is created, and changes are not followed. */
+    /** Reads the current identities once, for tools. Does not create an identity or watch for changes. */
     public static Identities read(FileTree files, InstantSource clock, RandomGenerator random) throws IOException {
         return new StoredIdentities(files, Identities.NONE, clock, new NewKeys(random)).latest();
     }
 
-    /** @param configured override those in the filer */
+    /**
+     * Loads the identities and watches them for changes.
+     *
+     * @param configured identities that override those in the filer
+     */
     public static StoredIdentities open(
             FileTree files, Identities configured, InstantSource clock, RandomGenerator random) throws IOException {
         StoredIdentities identities = new StoredIdentities(files, configured, clock, new NewKeys(random));
@@ -115,20 +125,20 @@ public final class StoredIdentities implements Supplier<Identities> {
         return state.all;
     }
 
-    /** The identities as they are in the filer now, with changes that other gateways made a moment ago. */
+    /** Reloads the identities from the filer and returns them, including changes just made on other gateways. */
     public Identities latest() throws IOException {
         load();
         return state.all;
     }
 
-    /** The key that was created at the first start; empty as soon as there are other identities. */
+    /** Returns the key created on first startup, or empty once other identities exist. */
     public Optional<AccessKey> firstKey() {
         return state.first;
     }
 
     /**
-     * Tells the first key now, and again if another one stays: filers that follow each other may each have made one when they
-     * started at the same time.
+     * Reports the first key now, and again if a different one wins: replicating filers that start at the same time may
+     * each have created one.
      */
     public synchronized void announceFirstKey(Consumer<AccessKey> to) {
         announcer = to;
@@ -136,21 +146,21 @@ public final class StoredIdentities implements Supplier<Identities> {
         state.first.ifPresent(to);
     }
 
-    /** When access keys were used last. */
+    /** Returns the access key usage tracker. */
     public KeyUses uses() {
         return uses;
     }
 
-    /** Whether an identity is in the configuration of this gateway, and not in the filer. */
+    /** Returns whether an identity comes from this gateway's configuration rather than the filer. */
     public boolean isConfigured(String name) {
         return configured.hasName(name);
     }
 
     /**
-     * Finds who has an access key. One that is not known may have been made a moment ago at another gateway, so the filer is asked
-     * before it is refused.
+     * Returns the owner of an access key. An unknown key may have just been created on another gateway, so the filer is
+     * checked before the key is rejected.
      *
-     * @param token of a session; empty for the key of a user
+     * @param token the session token; empty for a user's key
      * @throws dev.kelpfs.identity.protocol.IamException InvalidClientTokenId, InvalidToken or ExpiredToken
      */
     public KeyHolder holderOf(String accessKeyId, String token) {
@@ -181,7 +191,7 @@ public final class StoredIdentities implements Supplier<Identities> {
                         .map(identity -> new Seen(new KeyHolder(SessionToken.accessKey(session, key), identity), session.getExpires()))));
     }
 
-    /** Looks again after the identities were read once more, unless this has been looked for just before. */
+    /** Runs a lookup, and on a miss retries it after reloading the identities, unless the same name missed recently. */
     public <T> Optional<T> orReloaded(String name, Supplier<Optional<T>> search) {
         long loads = state.loads;
         Optional<T> found = search.get();
@@ -197,12 +207,16 @@ public final class StoredIdentities implements Supplier<Identities> {
         return found;
     }
 
-    /** The session of a token that was accepted; empty for none. */
+    /** Returns the session for an already accepted token, or empty if there is none. */
     public Optional<IamSession> session(String token) {
         return token.isEmpty() ? Optional.empty() : SessionToken.read(token, state.signing);
     }
 
-    /** Signs a session. @param session without access key and key of the servers */
+    /**
+     * Signs a session.
+     *
+     * @param session the session, without its access key and signing key ID
+     */
     public SignedSession sign(IamSession.Builder session) throws IOException {
         if (state.signing.isEmpty()) {
             MemoryReads.requireWaiting();
@@ -217,7 +231,7 @@ public final class StoredIdentities implements Supplier<Identities> {
                 SessionToken.accessKey(whole, key), SessionToken.of(whole, key), Instant.ofEpochSecond(whole.getExpires()));
     }
 
-    /** What the client of a new session gets. */
+    /** The credentials returned for a new session. */
     public record SignedSession(AccessKey key, String token, Instant expires) {}
 
     private void makeFirst() throws IOException {
@@ -244,14 +258,14 @@ public final class StoredIdentities implements Supplier<Identities> {
     }
 
     private void reloadAfter(long loads) {
-        // Another thread may be reading them.
+        // May block on another thread that is loading them.
         MemoryReads.requireWaiting();
         loadAfter(loads);
     }
 
-    /** Reads the identities, unless another thread has begun and ended that since. */
+    /** Loads the identities, unless another thread has started and finished a load in the meantime. */
     private synchronized void loadAfter(long loads) {
-        // The load under way when the request came may have passed the record already; the next one has not.
+        // A load in progress when the request arrived may have missed the record; the one after it cannot have.
         if (state.loads > loads + 1) return;
         try {
             load();

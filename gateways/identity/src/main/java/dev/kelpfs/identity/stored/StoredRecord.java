@@ -5,10 +5,10 @@ import dev.kelpfs.wire.kelp.IamDetails;
 import java.util.function.UnaryOperator;
 
 /**
- * A user, group, role or policy as it is stored. Immutable.
+ * A stored user, group, role or policy. Immutable.
  *
- * @param record what SeaweedFS knows of it, too; for a role everything
- * @param details what only Kelp knows; with a path in any case
+ * @param record the part shared with SeaweedFS; for a role, the entire record
+ * @param details the Kelp-specific part, which always has a path
  */
 public record StoredRecord<M extends Message>(String name, M record, IamDetails details) {
     public StoredRecord<M> with(M changed) {

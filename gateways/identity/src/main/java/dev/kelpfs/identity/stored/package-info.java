@@ -1,6 +1,6 @@
 /**
- * Users, groups, roles and policies as files of the filer, which all gateways follow. Start at
- * {@link dev.kelpfs.identity.stored.StoredIdentities}, which has the current ones in memory.
+ * Users, groups, roles and policies, stored as filer files that all gateways watch. Start at
+ * {@link dev.kelpfs.identity.stored.StoredIdentities}, which keeps the current ones in memory.
  *
  * <p>Source: docs/protocol/s3.md, Identities.
  */

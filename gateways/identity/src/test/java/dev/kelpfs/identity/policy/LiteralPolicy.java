@@ -13,18 +13,27 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A second evaluation of policies, for tests: sentence by sentence as the user guide of IAM has it, slow, and without any code of the
- * first. A part of a statement that has no meaning for a request never allows and always denies.
+ * An independent reference implementation of policy evaluation, for tests. It follows the IAM user guide sentence by
+ * sentence, is slow, and shares no code with the production evaluator. A statement element that is undefined for a
+ * request never allows and always denies.
  *
  * <p>Source: https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_elements.html.
  */
 record LiteralPolicy(List<Rule> rules) {
     record Rule(String effect, Names principals, Names actions, Names resources, List<Test> tests) {}
 
-    /** @param isNot for {@code NotPrincipal}, {@code NotAction} and {@code NotResource} */
+    /**
+     * The principals, actions or resources of a statement.
+     *
+     * @param isNot true for {@code NotPrincipal}, {@code NotAction} and {@code NotResource}
+     */
     record Names(boolean isNot, List<String> names) {}
 
-    /** @param quantifier with its colon, or empty */
+    /**
+     * A condition of a statement.
+     *
+     * @param quantifier the set operator including its colon, or empty
+     */
     record Test(String quantifier, String operator, boolean ifExists, String key, List<String> values) {}
 
     record Asked(List<String> principals, String action, String resource, Map<String, List<String>> keys) {}
@@ -166,7 +175,7 @@ record LiteralPolicy(List<Rule> rules) {
         return pattern.chars().mapToObj(each -> new Sign((char) each, each == '*' || each == '?')).toList();
     }
 
-    /** Replaces variables; their values are never wild. Empty if one has no value. */
+    /** Substitutes variables, whose values are never treated as wildcards. Returns empty if a variable has no value. */
     private static Optional<List<Sign>> filled(String pattern, Asked asked) {
         List<Sign> all = new ArrayList<>();
         int at = 0;

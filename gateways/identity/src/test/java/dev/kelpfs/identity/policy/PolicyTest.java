@@ -137,7 +137,7 @@ class PolicyTest {
         }
     }
 
-    /** A request with the tags {@code owner} and {@code other} has one that is not {@code owner}. */
+    /** A request with the tags {@code owner} and {@code other} has at least one tag that is not {@code owner}. */
     @ParameterizedTest
     @CsvSource({"ForAnyValue:StringNotEquals, 2, DENY", "ForAnyValue:StringNotEquals, 1, NONE", "ForAnyValue:StringNotEquals, 0, NONE",
         "ForAllValues:StringNotEquals, 2, NONE", "ForAllValues:StringNotEquals, 0, DENY", "StringNotEquals, 2, NONE",
@@ -149,7 +149,11 @@ class PolicyTest {
                 .isEqualTo(expected);
     }
 
-    /** Source: https://docs.aws.amazon.com/AmazonS3/latest/userguide/access-control-block-public-access.html, The meaning of "public". */
+    /**
+     * Follows the AWS definition of a public policy. Source:
+     * https://docs.aws.amazon.com/AmazonS3/latest/userguide/access-control-block-public-access.html, The meaning of
+     * "public".
+     */
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "IpAddress | aws:SourceIp | 0.0.0.0/0 | true", "IpAddress | aws:SourceIp | 128.0.0.0/1 | true",

@@ -21,7 +21,10 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Random policies and requests, decided by {@link Policy} and by {@link LiteralPolicy}. Few letters, so that much matches. */
+/**
+ * Differential test of {@link Policy} against {@link LiteralPolicy} on random policies and requests. A small alphabet
+ * makes matches likely.
+ */
 class SecondOpinionTest {
     private static final int ROUNDS = 5000;
 
@@ -39,7 +42,7 @@ class SecondOpinionTest {
     private static final List<String> ORDERS = List.of(
             "Equals", "NotEquals", "LessThan", "LessThanEquals", "GreaterThan", "GreaterThanEquals");
 
-    /** Values of requests for each key, and the operators and values that conditions have for it. */
+    /** The request values for a condition key, and the operators and values that conditions use with it. */
     private record Key(List<String> given, List<String> operators, List<String> wanted) {}
 
     private static final Map<String, Key> KEYS = new TreeMap<>(Map.of(
@@ -70,7 +73,7 @@ class SecondOpinionTest {
                     asked.principals(), asked.action(), asked.resource(), key -> asked.keys().getOrDefault(key, List.of()));
             Decision decision = Policy.parse(text).decide(request);
             assertThat(decision).as("%s against %s", asked, text).isEqualTo(literal.decide(asked));
-            // The same rules in a policy each. The second answer comes from what the first one left.
+            // Evaluate the same rules as one policy each. The second decision uses state cached by the first.
             PolicySet set = new PolicySet(
                     literal.rules().stream().map(rule -> Policy.parse(json(new LiteralPolicy(List.of(rule))))).toList());
             assertThat(List.of(set.decide(request), set.decide(request))).as("%s against %s", asked, text).containsOnly(decision);
@@ -80,7 +83,7 @@ class SecondOpinionTest {
     }
 
     private static Rule rule(RandomGenerator random) {
-        // JSON has each member once.
+        // JSON keys must be unique.
         Map<String, Test> conditions = new TreeMap<>();
         if (random.nextBoolean()) some(random, 2, () -> condition(random)).forEach(each -> conditions.put(member(each), each));
         return new Rule(random.nextInt(3) == 0 ? "Deny" : "Allow", names(random, PRINCIPALS), names(random, ACTION_PATTERNS),

@@ -11,7 +11,7 @@ import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
 
 class AuthorizationCodeFlowTest {
-    /** Otherwise all who are logged in would be logged out when they are many. */
+    /** Otherwise all logged-in users would be logged out whenever the provider is overloaded. */
     @Test
     void onlyARefusalOfTheProviderCountsAsOne() throws Exception {
         int[] status = {0};

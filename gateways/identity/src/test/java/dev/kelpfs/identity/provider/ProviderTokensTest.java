@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The keys of a provider change, and the provider is away for a while. */
+/** Tests provider key rotation and temporary provider outages. */
 class ProviderTokensTest {
     private static final IdentityProvider PROVIDER = new IdentityProvider("https://id.example.com", List.of("kelp"), Optional.empty());
 
@@ -51,7 +51,7 @@ class ProviderTokensTest {
         }
     }
 
-    /** Masters, for example, delete and make volumes so, and a gateway reaches them. */
+    /** Such a request could, for example, create or delete volumes on a master that the gateway can reach. */
     @Test
     void aProviderHasNobodyElseAskedWithAQuery() throws Exception {
         ECKey key = key("1");

@@ -17,7 +17,7 @@ class SessionTokenTest {
         return IamSessionKey.newBuilder().setId(id).setSecret(ByteString.copyFromUtf8(secret)).build();
     }
 
-    /** Gateways of other releases read it. */
+    /** Gateways running other releases must be able to read it. */
     @Test
     void theFormatStays() {
         String token = SessionToken.of(SESSION, KEY);

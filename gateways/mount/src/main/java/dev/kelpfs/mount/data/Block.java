@@ -10,8 +10,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A part of a file in memory. It is filled once, and stays as it is while anybody holds it. Then its space is used for another block, which
- * is another object: who still has this one can neither hold nor read it. Safe for all threads.
+ * A reference-counted block of file data in memory. It is filled once and stays unchanged while referenced. Its memory
+ * is then reused by a new {@code Block} object, so a stale reference can neither retain nor read it. Thread-safe.
  */
 final class Block {
     private final BlockMemory memory;
@@ -24,26 +24,34 @@ final class Block {
         this.space = space;
     }
 
-    /** Writes the content. */
+    /** Writes the block's content. */
     @FunctionalInterface
     interface Filling {
         void fill(ByteBuffer to) throws IOException;
     }
 
-    /** Counts one holder more. @throws IllegalStateException if there is none: the space may have other content */
+    /**
+     * Increments the reference count.
+     *
+     * @throws IllegalStateException if the count is zero, since the memory may have been reused
+     */
     Block hold() {
         if (holders.getAndUpdate(now -> now == 0 ? 0 : now + 1) == 0) throw new IllegalStateException("block has already been released");
         return this;
     }
 
-    /** Called once by each holder. */
+    /** Decrements the reference count. Must be called once per reference. */
     void release() {
         int left = holders.decrementAndGet();
         if (left < 0) throw new IllegalStateException("block released too many times");
         if (left == 0) memory.giveBack(space);
     }
 
-    /** Called once, by a holder. @param length what is behind the content, are zeros */
+    /**
+     * Fills the block. Must be called once, while holding a reference.
+     *
+     * @param length the content length; the rest of the block is zeroed
+     */
     void fill(int length, Filling content) {
         try {
             content.fill(space.bytes().asSlice(0, length).asByteBuffer());
@@ -64,7 +72,11 @@ final class Block {
         return filled.isCompletedExceptionally();
     }
 
-    /** Waits for the content. @return a part of it, for as long as the caller holds the block */
+    /**
+     * Waits until the block is filled.
+     *
+     * @return a slice of the content, valid while the caller holds a reference
+     */
     MemorySegment bytes(int from, int count) throws IOException {
         try {
             return filled.join().space.bytes().asSlice(from, count);

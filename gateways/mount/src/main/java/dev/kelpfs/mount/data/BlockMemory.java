@@ -7,28 +7,28 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Memory for blocks of files that are read, for all files of a mount. It is outside the heap, from where the kernel takes it, and is used
- * again and again: as garbage, it would cost a quarter of the time of a read. Safe for all threads.
+ * A pool of read blocks shared by all files of a mount. The memory is off-heap, where the kernel can copy from it
+ * directly, and is reused, because garbage collection would cost a quarter of the read time. Thread-safe.
  */
 final class BlockMemory {
-    /** Chunks that mounts write are as long, so each block is one request. */
+    /** Matches the size of the chunks that mounts write, so each block takes one request. */
     static final int BLOCK_BYTES = 2 << 20;
-    /** What more is free goes back to the system. */
+    /** Maximum number of idle blocks; any more are returned to the OS. */
     private static final int MOST_FREE = 8;
 
     private final int mostBlocks;
     private final Deque<Space> free = new ArrayDeque<>();
-    /** Blocks that somebody holds. */
+    /** Number of blocks in use. */
     private int used;
 
-    /** Space for one block after the other. */
+    /** Memory that is reused for successive blocks. */
     record Space(Arena arena, MemorySegment bytes) {}
 
     BlockMemory(int mostBlocks) {
         this.mostBlocks = mostBlocks;
     }
 
-    /** @return a block that the caller holds; null if all are in use */
+    /** Allocates a block with one reference, owned by the caller, or returns null if all blocks are in use. */
     @SuppressWarnings("MustBeClosedChecker") // The arena outlives this call: its Space owns it.
     synchronized @Nullable Block tryTake() {
         if (used == mostBlocks) return null;
@@ -41,7 +41,7 @@ final class BlockMemory {
         return new Block(this, space);
     }
 
-    /** Called once for each block, when nobody holds it any more. */
+    /** Returns a block's memory to the pool. Called once, when its reference count reaches zero. */
     void giveBack(Space space) {
         synchronized (this) {
             used--;

@@ -19,13 +19,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the changes of other clients, and removes outdated entries and content from the caches of the kernel. Has a thread of its own
- * until it is closed.
+ * Subscribes to other clients' changes and invalidates stale entries and content in the kernel's caches. Runs a
+ * dedicated thread until closed.
  */
 public final class CacheInvalidator implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CacheInvalidator.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    /** Of files that are written here all the time. The filer is asked when they are looked at, too. */
+    /**
+     * Maximum refresh attempts for a file that is continuously written locally. Later accesses also query the filer.
+     */
     private static final int MOST_QUESTIONS = 3;
     private static final long OVERLAP_NANOS = 5_000_000_000L;
 
@@ -55,7 +57,7 @@ public final class CacheInvalidator implements AutoCloseable {
         while (!isClosed) {
             try {
                 if (position == 0) position = mount.remote().latestChange();
-                // Another filer may have got its events a little later.
+                // Overlap on reconnect, because another filer may have received the events slightly later.
                 long from = isFirst ? position : position - OVERLAP_NANOS;
                 ChangeStream changes = mount.remote().follow(mount.nodes().path(mount.nodes().root()).orElseThrow(), from);
                 isFirst = false;
@@ -110,7 +112,7 @@ public final class CacheInvalidator implements AutoCloseable {
                 forget(directory.get(), name);
                 return;
             }
-            // A file that is open here keeps its node, so that what is written to it arrives at its new place.
+            // A locally open file keeps its node, so that writes go to its new path.
             if (change.hasNewEntry() && newDirectory.isPresent()) {
                 move(directory.get(), name, newDirectory.get(), change.getNewEntry().getName(), inode);
             } else {
@@ -121,7 +123,7 @@ public final class CacheInvalidator implements AutoCloseable {
         if (change.hasNewEntry() && newDirectory.isPresent()) forget(newDirectory.get(), change.getNewEntry().getName());
     }
 
-    /** Moves a file that programs use, or a directory, into one that the kernel does not know. */
+    /** Moves an open file or a directory into a directory that the kernel has not looked up. */
     private void moveTo(String path, Inode from, String name, String newName, long inode) throws IOException {
         List<Inode> looked = new ArrayList<>();
         try {
@@ -140,20 +142,23 @@ public final class CacheInvalidator implements AutoCloseable {
             if (isInside) move(from, name, directory, newName, inode);
             else mount.nodes().removeFile(from, name, inode);
         } finally {
-            // What has something in it stays.
+            // Nodes that have children are retained.
             for (Inode node : looked.reversed()) mount.nodes().forget(node.id(), 1);
         }
     }
 
-    /** News may be late, or come a second time: then the names belong to other files already, or to the same one again. */
+    /**
+     * Applies a rename event. Events can be late or duplicated, so the names may already refer to other files, or to
+     * the same file again.
+     */
     private void move(Inode from, String name, Inode to, String newName, long inode) throws IOException {
         if (!mount.nodes().mayMove(from, name, inode)) return;
-        // Nobody here moves it meanwhile.
+        // Block local renames in the meantime.
         mount.renames().readLock().lock();
         try {
             if (isAt(from, name, inode)) return;
             boolean isHere = mount.nodes().find(from, name).filter(node -> node.attributes().inode() == inode).isPresent();
-            // Without a name here it may have been deleted since.
+            // If it has no local name, it may have been deleted since.
             if (!isHere && !isAt(to, newName, inode)) return;
             Optional<Inode> other = mount.nodes().find(to, newName).filter(node -> node.attributes().inode() != inode);
             if (other.isPresent() && isAt(to, newName, other.get().attributes().inode())) mount.nodes().removeFile(from, name, inode);
@@ -183,7 +188,7 @@ public final class CacheInvalidator implements AutoCloseable {
         Optional<Inode> known = parent.flatMap(there -> mount.nodes().find(there, sent.getName()));
         if (known.isEmpty()) known = mount.nodes().findLinked(sent.getAttributes().getInode());
         if (known.isEmpty()) {
-            // A listing that is under way has it as it was.
+            // A listing in progress may contain the old version.
             parent.ifPresent(there -> mount.freshness().nameChanged(there, sent.getName()));
             return;
         }
@@ -207,7 +212,11 @@ public final class CacheInvalidator implements AutoCloseable {
         kernel.forgetContent(node.id());
     }
 
-    /** @param told what the filer has told, which may lack what was stored from here since */
+    /**
+     * Refreshes an open file after a change event.
+     *
+     * @param reported the entry from the event, which may predate local commits
+     */
     private void refresh(OpenInode file, Inode node, Entry told, FileAttributes seen) throws IOException {
         Freshness.Mark mark = mount.freshness().mark();
         if (!mount.freshness().isChangedHereLately(node)) {

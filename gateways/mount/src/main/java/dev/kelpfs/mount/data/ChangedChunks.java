@@ -4,14 +4,14 @@ import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import java.util.List;
 
-/** The chunks of a file after changes that the filer has not got yet. Pure. */
+/** Computes a file's chunk list after applying uncommitted changes. Stateless. */
 final class ChangedChunks {
     private ChangedChunks() {}
 
     /**
-     * Cuts a file, then adds chunks, each over all others.
+     * Truncates a file, then adds chunks, each overriding all earlier ones.
      *
-     * @param cut new length of what is there; larger than the file to leave it
+     * @param truncateTo the new length of the existing content; larger than the file to keep all of it
      */
     static Entry apply(Entry entry, long cut, List<FileChunk> added) {
         Entry.Builder all = entry.toBuilder().clearChunks();

@@ -4,12 +4,12 @@ import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 
 /**
- * Finds the chunks for a part of a file, so that a read of a large one does not look at all of its thousands of chunks. Immutable.
+ * Finds the chunks for a byte range, so that a read from a large file does not scan thousands of chunks. Immutable.
  *
- * @param isOrdered whether the chunks lie one behind the other
+ * @param isOrdered whether the chunks are sorted and non-overlapping
  */
 record ChunksByPlace(Entry file, boolean isOrdered) {
-    /** For so few, a search saves nothing. */
+    /** Up to this many chunks, a binary search is not worthwhile. */
     private static final int FEW = 8;
 
     static ChunksByPlace of(Entry file) {
@@ -23,7 +23,7 @@ record ChunksByPlace(Entry file, boolean isOrdered) {
         return new ChunksByPlace(file, isOrdered && end > 0);
     }
 
-    /** The file with at least the chunks that have bytes of a range. */
+    /** Returns an entry that contains at least the chunks overlapping a range. */
     Entry between(long from, long to) {
         if (!isOrdered) return file;
         int first = 0;

@@ -3,11 +3,14 @@ package dev.kelpfs.mount.data;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 
-/** A number that changes with the content of a file. The kernel keeps its cached content only while the number stays the same. Pure. */
+/**
+ * Computes a fingerprint that changes with a file's content. The kernel keeps its page cache only while the fingerprint
+ * is unchanged. Stateless.
+ */
 public final class ContentStamp {
     private ContentStamp() {}
 
-    /** Never 0. */
+    /** Returns the fingerprint of an entry, which is never 0. */
     public static long of(Entry entry) {
         long stamp = entry.getAttributes().getInode() * 31 + entry.getAttributes().getFileSize();
         for (FileChunk chunk : entry.getChunksList()) {

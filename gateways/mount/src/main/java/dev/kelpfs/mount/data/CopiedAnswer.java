@@ -4,12 +4,16 @@ import dev.kelpfs.mount.kernel.ReadAnswer;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 
-/** Collects what is read in one buffer, in which newer bytes can be put over it. */
+/** Copies read results into one buffer, so that newer bytes can be overlaid on them. */
 final class CopiedAnswer implements ReadAnswer {
     private final ByteBuffer to;
     private int done;
 
-    /** @param to filled from its first byte on */
+    /**
+     * Creates a response backed by a buffer.
+     *
+     * @param to the buffer, filled from index 0
+     */
     CopiedAnswer(ByteBuffer to) {
         this.to = to;
     }

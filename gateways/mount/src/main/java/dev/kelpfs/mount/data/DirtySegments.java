@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Written parts of a file that are only in memory, without overlaps. A segment grows while a program writes behind it, up to the size of a
- * chunk. For one thread at a time.
+ * The non-overlapping written ranges of a file that exist only in memory. Sequential writes extend a segment up to the
+ * chunk size. Not thread-safe.
  */
 final class DirtySegments {
     private static final int SMALLEST_BYTES = 4 << 10;
@@ -19,7 +19,7 @@ final class DirtySegments {
     private final List<Segment> full = new ArrayList<>();
     private long bytes;
 
-    /** A part in memory. Its array may be longer, and may be written while somebody reads it. */
+    /** A buffered range. The array may be longer than the content, and may be written while it is being read. */
     static final class Segment {
         final long start;
         byte[] content;
@@ -35,7 +35,7 @@ final class DirtySegments {
             return start + length;
         }
 
-        /** Copies what belongs to a part of the file that begins at an offset. */
+        /** Copies the overlapping bytes into a buffer that starts at the given file offset. */
         void copyTo(ByteBuffer part, long offset) {
             long from = Math.max(start, offset);
             long to = Math.min(end(), offset + part.limit());
@@ -47,7 +47,7 @@ final class DirtySegments {
         this.mostBytes = mostBytes;
     }
 
-    /** Number of written bytes. */
+    /** Returns the number of dirty bytes. */
     long bytes() {
         return bytes;
     }
@@ -70,7 +70,7 @@ final class DirtySegments {
             Long next = segments.higherKey(at);
             int gap = (int) Math.min(data.remaining(), next == null ? Long.MAX_VALUE : next - at);
             if (segment == null || segment.end() != at || segment.length == mostBytes) {
-                // Who writes that much at once goes on, and a longer array would be another one.
+                // A write this large is likely to continue, so allocate the full size now instead of copying later.
                 int first = gap >= mostBytes / 2 ? mostBytes : Math.max(SMALLEST_BYTES, gap);
                 segment = new Segment(at, new byte[Math.min(mostBytes, first)], 0);
                 segments.put(at, segment);
@@ -85,7 +85,7 @@ final class DirtySegments {
         }
     }
 
-    /** Takes out the segments that have become as long as a chunk. */
+    /** Removes and returns the segments that have reached the chunk size. */
     List<Segment> takeFull() {
         if (full.isEmpty()) return List.of();
         List<Segment> taken = List.copyOf(full);
@@ -105,7 +105,7 @@ final class DirtySegments {
         segment.content = Arrays.copyOf(segment.content, larger);
     }
 
-    /** All parts that touch a range, in the order of the file. */
+    /** Returns the segments that overlap a range, in file order. */
     List<Segment> between(long from, long to) {
         if (segments.isEmpty()) return List.of();
         Long first = segments.floorKey(from);
@@ -125,7 +125,7 @@ final class DirtySegments {
         bytes = 0;
     }
 
-    /** Drops what lies behind the new end of the file. */
+    /** Discards data past the new end of the file. */
     void cut(long size) {
         for (Segment segment : List.copyOf(segments.tailMap(size, true).values())) remove(segment);
         Map.Entry<Long, Segment> last = segments.lowerEntry(size);

@@ -6,55 +6,62 @@ import dev.kelpfs.mount.tree.Inode;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Says how long an answer of the filer can be used without asking again. While the changes of others are followed, that is long: the
- * kernel is told of each. An answer that may have crossed any change is used for a second, and not at all if the change was of the same
- * node. Safe for all threads.
+ * Decides how long a filer response may be cached. While the change subscription is active, the TTL is long, because
+ * the kernel is notified of every change. A response that may have raced with any change is cached for one second, and
+ * not at all if the change affected the same node. Thread-safe.
  */
 public final class Freshness {
     private static final long SHORT_NANOS = 1_000_000_000;
     private static final long NOT_FOLLOWED = -1;
-    /** For so long it is known what was changed. Older answers count as crossed. */
+    /** How long changes are remembered. Older responses are assumed to have raced with a change. */
     private static final long REMEMBERED_NANOS = 20_000_000_000L;
 
     private final Ticker ticker;
     private final long longNanos;
     private final AtomicLong changes = new AtomicLong();
     private volatile boolean isFollowing;
-    /** Changed by one thread. */
+    /** Written by a single thread. */
     private volatile long epoch;
-    /** By the ids of the nodes. */
+    /** Recent local changes, by node ID. */
     private final RecentChanges<Long> here = new RecentChanges<>(REMEMBERED_NANOS);
     private final RecentChanges<Long> byOthers = new RecentChanges<>(REMEMBERED_NANOS);
     private final RecentChanges<Name> names = new RecentChanges<>(REMEMBERED_NANOS);
 
-    /** A name in a directory, which came, went, was moved, or belongs to a file that is not known here. */
+    /** A directory entry that was created, deleted or renamed, or whose file is not known locally. */
     private record Name(long directory, String name) {}
 
     /**
-     * The moment before the filer was asked.
+     * A point in time taken before a filer request.
      *
-     * @param changes of others until then
-     * @param nanos by the ticker
+     * @param changes the number of remote changes seen so far
+     * @param nanos the ticker time
      */
     public record Mark(long changes, long nanos) {}
 
-    /** @param longNanos how long answers are used while changes are followed */
+    /**
+     * Creates a tracker.
+     *
+     * @param longNanos how long responses are cached while the change subscription is active
+     */
     public Freshness(Ticker ticker, long longNanos) {
         this.ticker = ticker;
         this.longNanos = Math.max(SHORT_NANOS, longNanos);
     }
 
-    /** Taken before the filer is asked. */
+    /** Returns a mark. Call this before sending a request to the filer. */
     public Mark mark() {
         return new Mark(isFollowing ? changes.get() : NOT_FOLLOWED, ticker.nanos());
     }
 
-    /** How long an answer can be used. Call it when the node has it, so that the next change finds it there. */
+    /**
+     * Returns how long a response may be cached. Call this after updating the node, so that the next change invalidates
+     * it.
+     */
     public long validNanos(Mark mark) {
         return isCurrent(mark) ? longNanos : SHORT_NANOS;
     }
 
-    /** Whether nobody else has changed anything since. */
+    /** Returns whether no other client has changed anything since the mark. */
     public boolean isCurrent(Mark mark) {
         return mark.changes != NOT_FOLLOWED && isFollowing && changes.get() == mark.changes;
     }
@@ -63,25 +70,28 @@ public final class Freshness {
         return ticker.nanos() - mark.nanos >= REMEMBERED_NANOS;
     }
 
-    /** Whether a node may have been changed since, so that an answer of the filer is older than what is known. */
+    /** Returns whether a node may have changed since the mark, which makes the filer's response stale. */
     public boolean isChangedSince(Inode node, Mark mark) {
         return here.isLater(node.id(), mark.nanos) || byOthers.isLater(node.id(), mark.nanos) || isForgotten(mark);
     }
 
-    /** Whether a name may belong to another file since, or the file to which it belongs has changed. */
+    /** Returns whether, since the mark, a name may have been rebound to another file or its file has changed. */
     public boolean isNameChangedSince(Inode directory, String name, Mark mark) {
         return names.isLater(new Name(directory.id(), name), mark.nanos) || isForgotten(mark);
     }
 
-    /** Whether a node was changed here within the last seconds, so that news of others may be older than what is known. */
+    /**
+     * Returns whether a node was changed locally in the last few seconds, in which case change events may be older than
+     * the local state.
+     */
     boolean isChangedHereLately(Inode node) {
         return here.has(node.id());
     }
 
     /**
-     * Gives a node what the filer has answered, unless it was changed since.
+     * Applies a filer response to a node, unless the node has changed since the mark.
      *
-     * @return how long its attributes can be used
+     * @return how long the attributes may be cached
      */
     public long accept(Inode node, FileAttributes seen, Mark mark) {
         synchronized (node) {
@@ -93,9 +103,10 @@ public final class Freshness {
     }
 
     /**
-     * Gives a node what the filer has answered to a change of it.
+     * Applies the filer's response to a local modification of a node.
      *
-     * @return how long that can be used. After two changes at once the filer is asked, as nobody knows which answer is the later one
+     * @return how long the attributes may be cached; 0 after concurrent changes, because the order of their responses
+     *     is unknown
      */
     public long acceptChange(Inode node, FileAttributes seen, Mark mark) {
         synchronized (node) {
@@ -106,7 +117,7 @@ public final class Freshness {
         }
     }
 
-    /** Gives a node what was changed here and the filer does not know yet. */
+    /** Applies uncommitted local changes to a node. */
     void setUnstored(Inode node, FileAttributes now) {
         synchronized (node) {
             node.setAttributes(now, ticker.nanos());
@@ -114,22 +125,25 @@ public final class Freshness {
         }
     }
 
-    /** Notes that a node was changed here. Call it after the node has the change. */
+    /** Records a local change to a node. Call this after updating the node. */
     public void changedHere(Inode node) {
         here.add(node.id(), ticker.nanos());
     }
 
-    /** Notes that a name came, went or was moved, or that its file has changed. Call it after the directory has the change. */
+    /**
+     * Records that an entry was created, deleted or renamed, or that its file changed. Call this after updating the
+     * directory.
+     */
     public void nameChanged(Inode directory, String name) {
         names.add(new Name(directory.id(), name), ticker.nanos());
     }
 
-    /** Others have changed something. Called before it is looked for in the nodes. */
+    /** Records a remote change. Must be called before looking up the affected nodes. */
     void othersChanged() {
         changes.incrementAndGet();
     }
 
-    /** Notes that others have changed a node. */
+    /** Records a remote change to a node. */
     void othersChanged(Inode node) {
         byOthers.add(node.id(), ticker.nanos());
     }
@@ -139,7 +153,7 @@ public final class Freshness {
         isFollowing = now;
     }
 
-    /** Another number after each time in which changes were not followed; 0 during it. */
+    /** Returns a number that changes after every gap in the change subscription, or 0 during a gap. */
     public long epoch() {
         return isFollowing ? epoch : 0;
     }

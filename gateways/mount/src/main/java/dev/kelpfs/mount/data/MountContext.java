@@ -13,19 +13,20 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.function.Consumer;
 
 /**
- * What all files of a mount share.
+ * State shared by all files of a mount.
  *
- * @param renames held for reading while a path is used at the filer, and for writing while names are moved, so that no path is outdated
- * @param log of what the kernel refers to
- * @param threads virtual threads for uploads and for reading ahead
- * @param chunkBytes most bytes of a new chunk
- * @param contentReplaced has the kernel forget the content of a file, a moment later
+ * @param renames read-locked while a path is in use on the filer and write-locked during renames, so that paths never
+ *     go stale
+ * @param log the log of nodes that the kernel references
+ * @param threads virtual threads for uploads and read-ahead
+ * @param chunkBytes the maximum size of a new chunk
+ * @param contentReplaced asynchronously invalidates a file's content in the kernel
  */
 public record MountContext(
         ClusterFiles remote, InodeTable nodes, AttributeMapping attributes, ReadWriteLock renames, InstantSource clock, Ticker ticker,
         Freshness freshness, NodeLog log, Executor threads, int chunkBytes, Consumer<Inode> contentReplaced) {
 
-    /** Nanoseconds since 1970. */
+    /** Returns the current time in nanoseconds since the epoch. */
     public long now() {
         return EpochNanos.now(clock);
     }

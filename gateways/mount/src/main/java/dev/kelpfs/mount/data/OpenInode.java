@@ -31,13 +31,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that programs have open, once for all of them. What they write stays here until the file is closed or synced; then the filer gets
- * all of it in one change. So others see the old content or the new one. Safe for all threads.
+ * An open file, shared by all processes that have it open. Writes are buffered until close or fsync and then committed
+ * to the filer as one change, so other clients see either the old or the new content. Thread-safe.
  */
 public final class OpenInode {
-    /** So much goes along with the change of the entry, which saves the requests to a volume server. */
+    /** Writes up to this size are sent inline with the entry change, which saves the requests to a volume server. */
     private static final int MOST_PIECE_BYTES = 256 << 10;
-    /** Chunks of a file that are on their way; a program that writes faster waits. For more, the heap of {@code weed mount} would grow. */
+    /**
+     * Maximum concurrent chunk uploads per file; faster writers block. A higher limit would grow the heap of
+     * {@code weed mount}.
+     */
     private static final int MOST_UPLOADS = 5;
 
     private final MountContext mount;
@@ -45,27 +48,27 @@ public final class OpenInode {
     private final ReentrantLock lock = new ReentrantLock();
     private final ReadAhead reads;
     private final DirtySegments dirty;
-    /** Older than {@code dirty}, in the order in which they were written. */
+    /** Uploads in write order, all older than {@code dirty}. */
     private final Deque<SegmentUpload> uploads = new ArrayDeque<>();
-    /** Chunks that are stored, and that the filer does not know yet. */
+    /** Chunks that are uploaded but not yet committed to the filer. */
     private final List<FileChunk> added = new ArrayList<>();
     private final Set<VolumeId> unsynced = new HashSet<>();
-    /** As the filer has it. */
+    /** The entry as stored on the filer. */
     private Entry entry;
-    /** What differs from it, apart from the data; null if nothing does, and there is no new data either. */
+    /** Uncommitted metadata changes; null if there are none and there is no new data either. */
     private volatile EntryModification.@Nullable Builder pending;
-    /** {@code entry} with the chunks of {@code added}; null if that is to be computed. */
+    /** {@code entry} plus the chunks in {@code added}; null if it must be recomputed. */
     private @Nullable Entry stored;
     private final WriteMemory memory;
-    /** As counted in the memory; guarded by the lock. */
+    /** Bytes charged to the write memory. Guarded by {@code lock}. */
     private volatile long heldBytes;
     private long size;
-    /** Its chunks at the filer, if that has deleted its last name and left them to this mount. */
+    /** The file's chunks, if the filer has removed its last link and left their cleanup to this mount. */
     private List<FileChunk> orphaned = List.of();
-    /** Whether a program was told that all changes so far could not be stored. */
+    /** Whether the failure to commit all current changes has been reported to an application. */
     private boolean isReported;
     private boolean isLocked;
-    /** What the log says of it. */
+    /** The file's current record in the node log. */
     private @Nullable KnownNode recorded;
 
     OpenInode(MountContext mount, Inode node, Entry entry, BlockMemory readMemory, WriteMemory memory) {
@@ -78,7 +81,7 @@ public final class OpenInode {
         this.reads = new ReadAhead(mount.remote()::read, mount.threads(), readMemory);
     }
 
-    /** Work on the file while nobody else changes it. */
+    /** An operation that runs under the file's lock. */
     @FunctionalInterface
     private interface Step<T> {
         T run() throws IOException;
@@ -103,12 +106,12 @@ public final class OpenInode {
         heldBytes = now;
     }
 
-    /** Bytes that only this process has. */
+    /** Returns the number of bytes buffered only in this process. */
     long heldBytes() {
         return heldBytes;
     }
 
-    /** Takes all data to the volume servers, to free its memory. The filer gets it later. */
+    /** Uploads all buffered data to the volume servers to free memory. It is committed to the filer later. */
     void unload() throws IOException {
         locked(() -> {
             upload(dirty.all(), false);
@@ -126,7 +129,10 @@ public final class OpenInode {
         }
     }
 
-    /** Enters it in the log, if another process could go on with it: all of it is stored, and it has a name. Called now and then. */
+    /**
+     * Records the file in the node log if another process could take it over, meaning that it is fully committed and
+     * still linked. Called periodically.
+     */
     void record() throws IOException {
         if (!lock.tryLock()) return;
         try {
@@ -149,7 +155,10 @@ public final class OpenInode {
         }
     }
 
-    /** A program has locked it, and must learn of the loss of the lock if this process is killed. */
+    /**
+     * Marks the file as locked. It is then not recovered if this process is killed, so that the application notices the
+     * lost lock.
+     */
     public void lock() throws IOException {
         locked(() -> {
             isLocked = true;
@@ -158,21 +167,24 @@ public final class OpenInode {
         });
     }
 
-    /** Whether nothing was changed since a program was told that it could not be stored. */
+    /** Returns whether nothing has changed since a commit failure was reported to an application. */
     boolean isReported() throws IOException {
         return locked(() -> isReported);
     }
 
-    /** Whether something is here that the filer has not got. Attributes of the node are right then. Never waits. */
+    /**
+     * Returns whether there are uncommitted changes, in which case the node's attributes are authoritative. Never
+     * blocks.
+     */
     public boolean hasChanges() {
         return pending != null;
     }
 
     /**
-     * Takes the state at the filer, also for the attributes of the node, unless something was changed here.
+     * Updates the file and the node's attributes from the filer's state, unless there are local changes.
      *
-     * @param mark from before the filer was asked
-     * @return how long the attributes can be used
+     * @param mark taken before the filer request
+     * @return how long the attributes may be cached
      */
     public long refresh(Entry current, FileAttributes seen, Freshness.Mark mark) throws IOException {
         return locked(() -> {
@@ -183,10 +195,10 @@ public final class OpenInode {
     }
 
     /**
-     * Takes what the filer has answered to a change of the entry. What is only here stays.
+     * Applies the filer's response to an entry modification, keeping uncommitted changes.
      *
-     * @param mark from before the change
-     * @return how long the attributes can be used
+     * @param mark taken before the modification
+     * @return how long the attributes may be cached
      */
     public long acceptChange(Entry current, FileAttributes seen, Freshness.Mark mark) throws IOException {
         return locked(() -> {
@@ -194,20 +206,24 @@ public final class OpenInode {
                 show(seen);
                 return 0L;
             }
-            // After two changes at once the next look at the file asks the filer.
+            // After concurrent changes, the next access queries the filer.
             if (!mount.freshness().isChangedSince(node, mark)) replaceEntry(current, seen);
             return mount.freshness().acceptChange(node, seen, mark);
         });
     }
 
     private void replaceEntry(Entry current, FileAttributes seen) {
-        // What was read ahead stays if it is still right.
+        // Keep the read-ahead data if it is still valid.
         if (!current.getChunksList().equals(entry.getChunksList()) || !current.getContent().equals(entry.getContent())) stored = null;
         entry = current;
         size = seen.size();
     }
 
-    /** Reads up to the end of the file. @param wanted most bytes */
+    /**
+     * Reads a range, stopping at the end of the file.
+     *
+     * @param maxBytes the maximum number of bytes to read
+     */
     public void read(long offset, int wanted, ReadAnswer to) throws IOException {
         record Source(Entry stored, long size, int count, List<Segment> inMemory) {}
         Source source = locked(() -> {
@@ -257,9 +273,9 @@ public final class OpenInode {
     }
 
     /**
-     * Takes bytes of a program.
+     * Buffers a write.
      *
-     * @param appends whether they go to the end of the file, wherever that is when the filer gets them
+     * @param appends whether to write at the end of the file, as determined at commit time
      */
     public void write(long offset, ByteBuffer data, boolean appends, boolean losesPrivileges) throws IOException {
         int count = data.remaining();
@@ -271,7 +287,8 @@ public final class OpenInode {
                 takeStoredUploads();
             }
             for (SegmentUpload upload : uploads) {
-                // It is tried again when the file is closed. Until then the program is told, as many do not look at errors of close.
+                // The upload is retried on close. Report the failure now, because many applications ignore errors from
+                // close.
                 if (upload.hasFailed()) upload.await();
             }
             boolean wasAppending = pending != null && pending.hasAppendedAt();
@@ -293,7 +310,10 @@ public final class OpenInode {
         });
     }
 
-    /** Small files have their content inside the entry, and a part of that cannot be changed. The filer moves it to a chunk. */
+    /**
+     * Has the filer move a small file's inline content into a chunk, because inline content cannot be partially
+     * modified.
+     */
     private void takeContentOut() throws IOException {
         if (entry.getContent().isEmpty()) return;
         pending().setLeastSize(size);
@@ -320,18 +340,22 @@ public final class OpenInode {
         if (left != mode) change.setFileMode(FileModes.toEntry(left));
     }
 
-    /** Shows the kernel the state here. */
+    /** Publishes the local state in the attributes that the kernel sees. */
     private void show() {
         show(node.attributes());
     }
 
-    /** @param seen what the filer has, or had, apart from what was changed here */
+    /**
+     * Like {@link #publish()}, but with explicit base attributes.
+     *
+     * @param seen the last known filer attributes, without local changes
+     */
     private void show(FileAttributes seen) {
         EntryModification.Builder change = pending();
         mount.freshness().setUnstored(node, mount.attributes().changed(seen, change, size));
     }
 
-    /** Changes attributes with the next content that the filer gets. */
+    /** Stages attribute changes for the next commit. */
     public void change(Consumer<EntryModification.Builder> attributes) throws IOException {
         locked(() -> {
             EntryModification.Builder change = pending();
@@ -341,12 +365,12 @@ public final class OpenInode {
         });
     }
 
-    /** Makes the file shorter or longer. */
+    /** Truncates or extends the file. */
     public void resize(long changed, boolean losesPrivileges) throws IOException {
         locked(() -> {
             if (pending != null && pending.hasAppendedAt()) commit(false);
             if (changed != 0) takeContentOut();
-            // Data that was uploaded already cannot be cut any more, but the entry can.
+            // Uploaded data cannot be truncated in place, so commit it and truncate the entry instead.
             if (changed < size && (!uploads.isEmpty() || !added.isEmpty())) commit(false);
             EntryModification.Builder change = pending();
             if (changed < size) {
@@ -366,10 +390,10 @@ public final class OpenInode {
     }
 
     /**
-     * Gives the filer what was written.
+     * Commits buffered changes to the filer.
      *
-     * @param durable whether it must survive a loss of power
-     * @throws IOException if the cluster does not have it; it stays here then, and the next call tries again
+     * @param durable whether the changes must survive a power loss
+     * @throws IOException if the cluster did not accept them; they stay buffered and the next call retries
      */
     public void commit(boolean durable) throws IOException {
         locked(() -> {
@@ -378,7 +402,7 @@ public final class OpenInode {
             mount.renames().readLock().lock();
             try {
                 Optional<String> path = mount.nodes().path(node);
-                // A file without a name lives as long as it is open.
+                // An unlinked file exists only while it is open.
                 if (path.isEmpty()) return false;
                 isReported = true;
                 commit(path.get(), durable);
@@ -411,7 +435,7 @@ public final class OpenInode {
         int ours = change.getChunksCount() + change.getPiecesCount();
         boolean isAsWritten = seen.size() == size && isWithin(current.getChunksList(), ours, entry.getChunksList());
         node.setContentStamp(isAsWritten ? ContentStamp.of(current) : 0);
-        // Others have written, too, and programs may have read it here without that.
+        // Another client has also written, and local readers may have cached content without those writes.
         if (!isAsWritten) mount.contentReplaced().accept(node);
         mount.freshness().acceptChange(node, seen, mark);
         entry = current;
@@ -422,7 +446,9 @@ public final class OpenInode {
         stored = null;
     }
 
-    /** Whether all chunks before the last ones were there before. If not, others have written, too. */
+    /**
+     * Returns whether all chunks except the newly added ones already existed. If not, another client has also written.
+     */
     private static boolean isWithin(List<FileChunk> now, int added, List<FileChunk> before) {
         int at = 0;
         for (FileChunk chunk : now.subList(0, Math.max(0, now.size() - added))) {
@@ -437,7 +463,11 @@ public final class OpenInode {
         for (Segment segment : segments) uploads.add(SegmentUpload.start(path, segment, synced, mount.remote(), mount.threads()));
     }
 
-    /** What the filer has not got, as one change with all its data. @param path of the file */
+    /**
+     * Returns the uncommitted changes as one modification that includes all data.
+     *
+     * @param path the file's path
+     */
     EntryModification unstored(String path) throws IOException {
         return locked(() -> {
             takeStoredUploads();
@@ -449,7 +479,7 @@ public final class OpenInode {
         });
     }
 
-    /** Stamp of the content at the filer that the changes here are based on. */
+    /** Returns the fingerprint of the filer content that the local changes are based on. */
     long storedStamp() throws IOException {
         return locked(() -> ContentStamp.of(entry));
     }
@@ -459,7 +489,11 @@ public final class OpenInode {
                 .setContent(UnsafeByteOperations.unsafeWrap(segment.content, 0, segment.length)));
     }
 
-    /** Where data and holes are. @return -1 if there is none behind the offset */
+    /**
+     * Finds the next data or hole.
+     *
+     * @return the offset, or -1 if there is none after the given one
+     */
     public long seek(long offset, boolean data) throws IOException {
         if (hasChanges()) commit(false);
         return locked(() -> {
@@ -468,19 +502,23 @@ public final class OpenInode {
         });
     }
 
-    /** Gives another object of the same file what this one has from the filer. */
+    /** Passes this instance's filer state to another instance for the same file. */
     void passTo(OpenInode other) throws IOException {
         Freshness.Mark mark = mount.freshness().mark();
         Entry known = locked(() -> entry);
         other.refresh(known, mount.attributes().of(known), mark);
     }
 
-    /** It has lost its last name, and the filer has left its data to this mount, until the last program closes it. */
+    /** Takes ownership of the chunks of an unlinked file, which the filer leaves to this mount until the last close. */
     void orphan(List<FileChunk> chunks) throws IOException {
         locked(() -> orphaned = chunks);
     }
 
-    /** Called when no program has it open any more. @return chunks that no entry has; each only once */
+    /**
+     * Called after the last close.
+     *
+     * @return chunks that no entry references; each is returned only once
+     */
     List<FileChunk> close() throws IOException {
         reads.clear();
         return locked(() -> {

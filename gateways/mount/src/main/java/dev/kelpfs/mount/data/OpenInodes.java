@@ -18,10 +18,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The files that programs have open. Safe for all threads. */
+/** The table of open files. Thread-safe. */
 public final class OpenInodes {
     private static final Logger LOG = LoggerFactory.getLogger(OpenInodes.class);
-    /** Blocks that all files together are read ahead by. */
+    /** Number of read-ahead blocks shared by all files. */
     private static final int READ_BLOCKS = 32;
 
     private final MountContext mount;
@@ -29,7 +29,7 @@ public final class OpenInodes {
     private final ReentrantLock unloading = new ReentrantLock();
     private final BlockMemory readMemory = new BlockMemory(READ_BLOCKS);
     private final WriteMemory writeMemory;
-    /** By node; guarded by itself. */
+    /** Open files by node ID. */
     @GuardedBy("itself")
     private final Map<Long, Opened> files = new HashMap<>();
 
@@ -37,11 +37,17 @@ public final class OpenInodes {
         final OpenInode file;
         final Inode node;
         int times;
-        /** The cluster did not take its changes, so it stays although no program has it open. */
+        /**
+         * Whether the cluster failed to accept the file's changes, which keeps it in the table even after the last
+         * close.
+         */
         boolean isUnstored;
-        /** Whether programs had it open in an earlier process. Nobody knows how many, so {@code times} is no count. */
+        /**
+         * Whether the file was opened under a previous mount process. Its open count is then unknown, so
+         * {@code openCount} is unreliable.
+         */
         boolean isAdopted;
-        /** Whether a program has closed it since. */
+        /** Whether an application has closed the file since then. */
         boolean isClosed;
 
         Opened(OpenInode file, Inode node) {
@@ -51,8 +57,10 @@ public final class OpenInodes {
     }
 
     /**
-     * @param unstored gets what the cluster does not take
-     * @param writeBytes memory for what programs write; they wait when it is full
+     * Creates the table.
+     *
+     * @param unstored saves changes that the cluster does not accept
+     * @param writeBytes the size of the write buffer; writers block when it is full
      */
     public OpenInodes(MountContext mount, UnstoredChanges unstored, long writeBytes) {
         this.writeMemory = new WriteMemory(writeBytes);
@@ -60,7 +68,11 @@ public final class OpenInodes {
         this.unstored = unstored;
     }
 
-    /** Opens a file once more. @param entry as the filer had it a moment ago */
+    /**
+     * Opens a file, or increments its open count.
+     *
+     * @param entry the entry as just read from the filer
+     */
     public OpenInode open(Inode node, Entry entry) {
         synchronized (files) {
             Opened opened = files.computeIfAbsent(node.id(), id -> {
@@ -72,7 +84,10 @@ public final class OpenInodes {
         }
     }
 
-    /** Opens a file once more that was found open. Empty if the last program has closed it since: then the filer has all of it. */
+    /**
+     * Increments the open count of a file previously found open. Returns empty if it has since been closed for the last
+     * time, in which case it is fully committed.
+     */
     public Optional<OpenInode> openAgain(Inode node, OpenInode file) {
         synchronized (files) {
             Opened opened = files.get(node.id());
@@ -82,7 +97,7 @@ public final class OpenInodes {
         }
     }
 
-    /** Goes on with a file that programs have open since another process served it. It stays open until {@link #forgotten}. */
+    /** Takes over a file that was opened under a previous mount process. It stays open until {@link #forgotten}. */
     public void adopt(Inode node, Entry entry) {
         open(node, entry);
         synchronized (files) {
@@ -91,8 +106,8 @@ public final class OpenInodes {
     }
 
     /**
-     * Called when the kernel has given back look-ups of a node. It drops a file only after all programs have closed it, which is the way to
-     * learn that of an adopted one. Never waits.
+     * Called when the kernel forgets lookups of a node. The kernel drops a file only after the last close, which is the
+     * only way to detect that for an adopted file. Never blocks.
      */
     public void forgotten(long node) {
         Opened opened;
@@ -104,9 +119,10 @@ public final class OpenInodes {
     }
 
     /**
-     * Called when a file was changed by its name. The filer gets that when a program closes the file; now, if perhaps none will do that.
+     * Called after a file was modified by path. The change is normally committed on close, or immediately if there may
+     * be no further close.
      *
-     * @param file as it was found before the change
+     * @param file the instance found before the change
      */
     public void changedByName(Inode node, OpenInode file) throws IOException {
         synchronized (files) {
@@ -116,18 +132,18 @@ public final class OpenInodes {
         }
         file.commit(false);
         Optional<OpenInode> opened = find(node);
-        // Who opened it anew meanwhile may have read the entry before.
+        // A concurrent reopen may have read the entry before the commit.
         if (opened.isPresent() && opened.get() != file) file.passTo(opened.get());
     }
 
     /**
-     * Called when a file has lost its last name, and the filer has left its data to this mount, until the last program closes it.
+     * Called when a file's last link was removed and the filer has left its data to this mount until the last close.
      *
-     * @param file as it was found before
-     * @param last its entry, as the filer deleted it
+     * @param file the instance found before the removal
+     * @param last the entry as the filer deleted it
      */
     public void orphaned(Inode node, OpenInode file, Entry last) throws IOException {
-        // It may have been closed and opened anew since.
+        // It may have been closed and reopened since.
         OpenInode left = find(node).orElse(file);
         left.orphan(last.getChunksList());
         if (find(node).isEmpty()) dropData(node, left);
@@ -138,7 +154,7 @@ public final class OpenInodes {
         return isClosed && !opened.isUnstored;
     }
 
-    /** Enters in the log what another process could go on with. */
+    /** Records in the node log the files that another process could take over. */
     public void record() throws IOException {
         List<Opened> all;
         synchronized (files) {
@@ -147,7 +163,7 @@ public final class OpenInodes {
         for (Opened opened : all) opened.file.record();
     }
 
-    /** The file, if somebody has it open. */
+    /** Returns the file if it is open. */
     public Optional<OpenInode> find(Inode node) {
         synchronized (files) {
             Opened opened = files.get(node.id());
@@ -156,8 +172,8 @@ public final class OpenInodes {
     }
 
     /**
-     * Refuses to begin with a file while the content of another one waits for the cluster: many programs do not look at errors of
-     * close, but all see this one.
+     * Rejects new writers while another file's content is still waiting for the cluster. Many applications ignore
+     * errors from close, but all of them see this one.
      */
     public void requireStorable() throws IOException {
         if (unstored.isWaiting()) {
@@ -171,7 +187,10 @@ public final class OpenInodes {
         }
     }
 
-    /** Called before a write: while the memory is full, the data of the largest files goes to the volume servers first. */
+    /**
+     * Applies backpressure before a write: while the write buffer is full, uploads the files with the most buffered
+     * data first.
+     */
     public void awaitMemory() throws IOException {
         if (!writeMemory.isFull()) return;
         MustWaitException.check();
@@ -199,18 +218,18 @@ public final class OpenInodes {
         }
     }
 
-    /** A program closes the file, and is told if the cluster does not have what was written. */
+    /** Commits a file on close, and throws if the cluster did not accept the writes. */
     public void flush(Inode node) throws IOException {
         Opened opened = opened(node);
         if (opened.isUnstored && opened.file.isReported()) return;
         store(opened);
     }
 
-    /** A program closed it. It can have written to memory after that, so the filer gets what is left. */
+    /** Handles the release of a file. Commits any remaining changes, since mapped memory can be written after close. */
     public void release(Inode node) throws IOException {
         Opened opened = opened(node);
         try {
-            // Before it can be opened anew, so that nobody sees the old content.
+            // Commit before the file can be reopened, so that no reader sees the old content.
             flush(node);
         } catch (IOException failed) {
             LOG.debug("failed to commit a file's content on close", failed);
@@ -222,7 +241,10 @@ public final class OpenInodes {
         end(opened);
     }
 
-    /** Forgets a file, unless programs have it open or the cluster lacks what they have written. Waits only where that is allowed. */
+    /**
+     * Removes a file from the table, unless it is still open or has uncommitted changes. Blocks only on threads where
+     * that is allowed.
+     */
     private void end(Opened opened) {
         if (MustWaitException.mayWait()) storeAndForget(opened);
         else mount.threads().execute(() -> storeAndForget(opened));
@@ -233,7 +255,7 @@ public final class OpenInodes {
         while (true) {
             synchronized (files) {
                 if (!isUnused(opened) || files.get(opened.node.id()) != opened) return;
-                // Somebody may have changed it by its name since the last program has closed it.
+                // It may have been modified by path since the last close.
                 if (isStored || !opened.file.hasChanges()) {
                     files.remove(opened.node.id());
                     break;
@@ -261,7 +283,12 @@ public final class OpenInodes {
         mount.remote().dropData(unused, file.close());
     }
 
-    /** @throws IOException if the cluster did not take it. If that may pass, it is kept on disk */
+    /**
+     * Commits a file.
+     *
+     * @throws IOException if the cluster did not accept the changes; if the failure may be transient, they are saved to
+     *     disk
+     */
     private void store(Opened opened) throws IOException {
         try {
             opened.file.commit(false);
@@ -279,7 +306,7 @@ public final class OpenInodes {
         }
     }
 
-    /** Tries again what the cluster did not take. */
+    /** Retries failed commits. */
     public void storeAgain() {
         List<Opened> waiting;
         synchronized (files) {
@@ -300,7 +327,7 @@ public final class OpenInodes {
         }
     }
 
-    /** Gives the filer everything that was written. */
+    /** Commits all buffered writes to the filer. */
     public void commitAll() {
         List<Opened> all;
         synchronized (files) {

@@ -15,32 +15,36 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the stored content of one open file. The kernel asks for small parts. For a program that reads in order, larger blocks are fetched
- * before it needs them, and sent from where they are. For other programs, only the requested parts are fetched. Safe for all threads.
+ * Reads the stored content of one open file. The kernel requests small ranges. For sequential readers, larger blocks
+ * are prefetched and served without copying; for other readers, only the requested ranges are fetched. Thread-safe.
  */
 final class ReadAhead {
-    /** Most blocks that are fetched behind the one that is read. It begins with one, and doubles while the program reads on. */
+    /** Maximum number of blocks to prefetch. The window starts at one and doubles while reads stay sequential. */
     private static final int MOST_AHEAD = 8;
     private static final int NEAR_BLOCKS = 2;
 
     private final StoredBytes remote;
     private final Executor threads;
     private final BlockMemory memory;
-    /** Each is held until it is taken out. */
+    /** Cached blocks by index. Each is retained until it is removed. */
     private final Map<Long, Block> blocks = new HashMap<>();
     private @Nullable ChunksByPlace source;
     private long next;
     private long current;
     private int ahead = 1;
 
-    /** Where the content is. */
+    /** The source of stored content. */
     @FunctionalInterface
     interface StoredBytes {
-        /** Fills a buffer with the bytes of a file from an offset on. */
+        /** Fills a buffer with a file's bytes, starting at an offset. */
         void read(Entry stored, long offset, ByteBuffer to) throws IOException;
     }
 
-    /** @param memory for blocks of all files of the mount */
+    /**
+     * Creates a reader.
+     *
+     * @param memory the block pool shared by all files of the mount
+     */
     ReadAhead(StoredBytes remote, Executor threads, BlockMemory memory) {
         this.remote = remote;
         this.threads = threads;
@@ -48,10 +52,10 @@ final class ReadAhead {
     }
 
     /**
-     * Reads a part of the file.
+     * Reads a range of the file.
      *
-     * @param stored the file as it is stored now; bytes behind its data are zeros
-     * @param size of the file, behind which nothing is read
+     * @param stored the file as currently stored; bytes past its data read as zeros
+     * @param size the file size, past which nothing is read
      */
     void read(Entry stored, long size, long offset, int count, ReadAnswer to) throws IOException {
         long end = offset + count;
@@ -73,7 +77,7 @@ final class ReadAhead {
                 block.release();
                 throw unread;
             }
-            // The answer releases it from here on, also if it cannot take it.
+            // The response now owns the reference and releases it, even on failure.
             to.putInPlace(bytes, block::release);
             at += part;
         }
@@ -84,7 +88,7 @@ final class ReadAhead {
         return known != null && known.file() == stored ? known : ChunksByPlace.of(stored);
     }
 
-    /** @return the block that holds an offset, which the caller releases; null to read without one */
+    /** Returns the block that contains an offset, which the caller must release, or null to read without a block. */
     private synchronized @Nullable Block block(ChunksByPlace content, long size, long at, long end) {
         if (source != content) {
             clear();
@@ -96,8 +100,8 @@ final class ReadAhead {
         if (!goesOn) return null;
         Block block = start(content, size, index);
         if (block != null) block.hold();
-        // The first bytes of a large file are often all that is wanted.
-        // The kernel has several requests under way, which come in any order.
+        // Often only the first bytes of a large file are needed. The kernel has several requests in flight, which
+        // arrive in any order.
         boolean isNear = Math.abs(index - current) <= NEAR_BLOCKS;
         if (!isNear) ahead = 1;
         else if (index > current) ahead = Math.min(MOST_AHEAD, ahead * 2);
@@ -142,7 +146,7 @@ final class ReadAhead {
         return started;
     }
 
-    /** Frees the memory, apart from what is being fetched or sent. */
+    /** Frees all blocks, except those still being fetched or sent. */
     synchronized void clear() {
         blocks.values().forEach(Block::release);
         blocks.clear();

@@ -6,13 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * When something was last changed, for some seconds. Safe for all threads.
+ * Remembers for a few seconds when each key last changed. Thread-safe.
  *
- * @param <K> what changes
+ * @param <K> the key type
  */
 final class RecentChanges<K> {
     private final long keptNanos;
-    /** The oldest change first; guarded by itself. */
+    /** Change times, oldest first. */
     @GuardedBy("itself")
     private final Map<K, Long> times = new LinkedHashMap<>();
 
@@ -34,7 +34,7 @@ final class RecentChanges<K> {
         }
     }
 
-    /** Whether the last change is later than that. */
+    /** Returns whether the key's last change is later than the given time. */
     boolean isLater(K wanted, long thanNanos) {
         synchronized (times) {
             Long changed = times.get(wanted);

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 
-/** A part of a file on its way to the volume servers. Its bytes stay until it is stored. */
+/** An in-flight upload of a file segment to the volume servers. The bytes stay in memory until the upload succeeds. */
 final class SegmentUpload {
     final Segment segment;
     private final ClusterFiles remote;
@@ -24,7 +24,11 @@ final class SegmentUpload {
         this.chunk = chunk;
     }
 
-    /** @param path of the file, which decides where its data is stored */
+    /**
+     * Starts an upload.
+     *
+     * @param path the file's path, which determines data placement
+     */
     static SegmentUpload start(String path, Segment segment, boolean synced, ClusterFiles remote, Executor threads) {
         return new SegmentUpload(segment, remote, threads, begin(path, segment, synced, remote, threads));
     }
@@ -49,12 +53,12 @@ final class SegmentUpload {
         return chunk.isCompletedExceptionally();
     }
 
-    /** Tries again what has failed. */
+    /** Restarts the upload if it has failed. */
     void restart(String path, boolean synced) {
         if (hasFailed()) chunk = begin(path, segment, synced, remote, threads);
     }
 
-    /** Waits until it is stored. */
+    /** Waits for the upload to complete. */
     FileChunk await() throws IOException {
         try {
             return chunk.join();

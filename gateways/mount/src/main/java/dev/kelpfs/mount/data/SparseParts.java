@@ -8,17 +8,17 @@ import dev.kelpfs.mount.kernel.Errno;
 import dev.kelpfs.mount.kernel.ErrnoException;
 import java.util.List;
 
-/** Finds data and holes in a file, for {@code SEEK_DATA} and {@code SEEK_HOLE}. Pure. */
+/** Finds data and holes in a file, for {@code SEEK_DATA} and {@code SEEK_HOLE}. Stateless. */
 final class SparseParts {
     private SparseParts() {}
 
     /**
-     * The first offset from this one on that has data, or is in a hole. The end of the file counts as a hole.
+     * Returns the first data or hole offset at or after {@code offset}. The end of the file counts as a hole.
      *
      * @throws ErrnoException ENXIO if no data follows
      */
     static long next(Entry file, long size, long offset, boolean wantsData) throws ErrnoException {
-        // The parts of very large files are in lists of their own; they count as data.
+        // Very large files list their chunks in manifests; treat them as all data.
         boolean isListed = file.getChunksList().stream().anyMatch(FileChunk::getIsChunkManifest);
         if (!file.getContent().isEmpty() || isListed) return wantsData ? offset : size;
         List<Extent> extents = VisibleChunks.between(file.getChunksList(), offset, size);

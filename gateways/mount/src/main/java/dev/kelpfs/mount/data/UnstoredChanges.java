@@ -21,14 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Written data that the cluster could not take yet. It is on a disk of this machine, so that the next mount can store it. Each file has one
- * here:
+ * A local disk spool for writes that the cluster has not accepted yet, so that the next mount can commit them. There is
+ * one spool file per changed file:
  *
  * <pre>
- * 0 stamp of the content that was changed, i64 big-endian | 8 the change, an EntryModification with all data in its pieces
+ * 0 fingerprint of the base content, i64 big-endian | 8 the change, an EntryModification with all data in its pieces
  * </pre>
- *
- * Safe for all threads.
+ * Thread-safe.
  */
 public final class UnstoredChanges {
     private static final Logger LOG = LoggerFactory.getLogger(UnstoredChanges.class);
@@ -38,16 +37,20 @@ public final class UnstoredChanges {
 
     private final Disk disk;
     private final Path directory;
-    /** Files of an earlier mount that are not stored yet. */
+    /** Spool files from a previous mount that are not committed yet. */
     private final Set<Path> left = new ConcurrentSkipListSet<>();
 
-    /** @param directory of this mount alone; made when it is needed */
+    /**
+     * Creates a spool.
+     *
+     * @param directory the spool directory, exclusive to this mount and created on demand
+     */
     public UnstoredChanges(Disk disk, Path directory) {
         this.disk = disk;
         this.directory = directory;
     }
 
-    /** Finds what an earlier mount has left. Called before there is anything of this one. */
+    /** Finds the files left by a previous mount. Must be called before this mount spools anything. */
     public synchronized void load() throws IOException {
         if (!disk.exists(directory)) return;
         for (String name : disk.list(directory)) {
@@ -56,7 +59,7 @@ public final class UnstoredChanges {
         }
     }
 
-    /** Whether something of an earlier mount waits. Never waits itself. */
+    /** Returns whether changes from a previous mount are still pending. Never blocks. */
     boolean isWaiting() {
         return !left.isEmpty();
     }
@@ -69,7 +72,7 @@ public final class UnstoredChanges {
         return directory.resolve(Long.toUnsignedString(inode, 16));
     }
 
-    /** Keeps a change until it is stored. Replaces an earlier one of the same file. */
+    /** Saves a change until it is committed, replacing any earlier change to the same file. */
     synchronized void keep(long stamp, EntryModification change) throws IOException {
         disk.createPrivateDirectory(directory);
         Path file = file(change.getInode());
@@ -85,15 +88,15 @@ public final class UnstoredChanges {
         disk.syncDirectory(directory);
     }
 
-    /** A change is stored. */
+    /** Deletes a change that has been committed. */
     synchronized void remove(long inode) throws IOException {
         disk.delete(file(inode));
     }
 
     /**
-     * Stores what an earlier mount has left.
+     * Commits the changes left by a previous mount.
      *
-     * @return false if some of it has to wait on
+     * @return false if some are still pending
      */
     public boolean storeAll(MountContext mount) throws IOException {
         List<Path> waiting;
@@ -147,7 +150,7 @@ public final class UnstoredChanges {
         LOG.warn("{} was changed by another client while local writes were pending; saved them as {}", change.getPath(), path);
     }
 
-    /** Stores large pieces, which the filer does not take along with a change. */
+    /** Uploads the pieces as chunks if they are too large to send inline with the change. */
     private static EntryModification.Builder withChunks(EntryModification change, String path, MountContext mount) throws IOException {
         EntryModification.Builder stored = change.toBuilder().setPath(path);
         int bytes = change.getPiecesList().stream().mapToInt(piece -> piece.getContent().size()).sum();

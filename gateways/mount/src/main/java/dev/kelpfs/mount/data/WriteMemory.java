@@ -2,7 +2,7 @@ package dev.kelpfs.mount.data;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts the bytes that programs have written and the volume servers have not got, over all files of a mount. Safe for all threads. */
+/** Counts the written bytes not yet uploaded to the volume servers, across all files of a mount. Thread-safe. */
 final class WriteMemory {
     private final long mostBytes;
     private final AtomicLong used = new AtomicLong();

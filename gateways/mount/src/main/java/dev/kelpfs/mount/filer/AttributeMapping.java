@@ -12,9 +12,9 @@ import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.kelp.EntryModificationOrBuilder;
 import java.util.List;
 
-/** Computes what the kernel sees from an entry. Pure. */
+/** Converts filer entries to kernel attributes. Immutable. */
 public record AttributeMapping(IdMap users, IdMap groups) {
-    /** Extended attributes of programs have this before their names in entries. */
+    /** Prefix under which extended attributes are stored in an entry. */
     public static final String EXTENDED = "xattr-";
     private static final int BLOCK_BYTES = 512;
 
@@ -33,7 +33,11 @@ public record AttributeMapping(IdMap users, IdMap groups) {
                 entry.getExtendedMap().keySet().stream().noneMatch(key -> key.startsWith(EXTENDED)));
     }
 
-    /** The attributes after a change that the filer has not got yet. @param size of the file then, in bytes */
+    /**
+     * Returns the attributes with an uncommitted change applied.
+     *
+     * @param size the file size after the change, in bytes
+     */
     public FileAttributes changed(FileAttributes before, EntryModificationOrBuilder change, long size) {
         return new FileAttributes(
                 before.inode(), change.hasFileMode() ? FileModes.ofEntry(change.getFileMode()) : before.mode(), before.links(),
@@ -44,7 +48,7 @@ public record AttributeMapping(IdMap users, IdMap groups) {
                 change.hasChangedNs() ? change.getChangedNs() : before.changedNs(), before.isPlain());
     }
 
-    /** Entries of old filers have none; their names must do then. */
+    /** Returns the inode number. Entries written by old filers have none, so one is derived from the name. */
     private static long inode(Entry entry) {
         long inode = entry.getAttributes().getInode();
         if (inode != 0) return inode;
@@ -53,7 +57,7 @@ public record AttributeMapping(IdMap users, IdMap groups) {
         return hash * 31 + entry.getAttributes().getCrtime();
     }
 
-    /** Stored data; holes take no room. */
+    /** Returns the number of blocks of stored data; holes take no space. */
     private static long blocks(Entry entry, long size) {
         List<FileChunk> chunks = entry.getChunksList();
         long bytes = entry.getContent().size();

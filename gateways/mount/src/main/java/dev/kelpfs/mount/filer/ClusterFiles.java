@@ -33,11 +33,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * All that a mount asks of the cluster. Paths are absolute at the filer. Every call blocks for a limited time and so throws
- * {@link MustWaitException} on threads that must not wait. Safe for all threads.
+ * All cluster operations that a mount performs. Paths are absolute filer paths. Every call blocks for a bounded time,
+ * and therefore throws {@link MustWaitException} on threads that must not block. Thread-safe.
  */
 public final class ClusterFiles {
-    /** Small enough to stay in the processor's cache on its way. */
+    /** Copy buffer size, small enough to stay in the CPU cache. */
     private static final int PIECE_BYTES = 64 << 10;
 
     private final FilerClient filer;
@@ -45,8 +45,10 @@ public final class ClusterFiles {
     private final int signature;
 
     /**
-     * @param placement of new data; what is empty in it is left to the filer's rules
-     * @param signature of this mount, by which the filer knows whose changes these are
+     * Creates a client.
+     *
+     * @param placement the placement of new data; empty fields fall back to the filer's rules
+     * @param signature identifies this mount to the filer as the origin of its changes
      */
     public ClusterFiles(FilerClient filer, Placement placement, int signature) {
         this.filer = filer;
@@ -59,19 +61,26 @@ public final class ClusterFiles {
         return filer.find(path);
     }
 
-    /** A page of a directory, in the order of names. @param after the last name of the page before, or empty */
+    /**
+     * Returns one page of a directory, in name order.
+     *
+     * @param after the last name of the previous page, or empty
+     */
     public List<Entry> list(String directory, String after, int limit) throws IOException {
         MustWaitException.check();
         return filer.list(directory, after, "", limit);
     }
 
-    /** A request whose response says why it was refused. */
+    /** A request whose response carries the reason for a rejection. */
     @FunctionalInterface
     private interface Request {
         EntryOutcome send() throws FilerException;
     }
 
-    /** Whatever fails without such a response is a failure of servers. Its text may speak of something that was not found. */
+    /**
+     * Sends a request. Any failure without an outcome is treated as a server error, even if its message says that
+     * something was not found.
+     */
     private static EntryOutcome ask(Request request) throws IOException {
         try {
             return request.send();
@@ -80,10 +89,18 @@ public final class ClusterFiles {
         }
     }
 
-    /** The result of a creation. @param isNew false if the name was taken; {@code entry} is what has it then, without its data */
+    /**
+     * The result of a create.
+     *
+     * @param isNew false if the name already existed, in which case {@code entry} is the existing entry without its
+     *     data
+     */
     public record Created(Entry entry, boolean isNew) {}
 
-    /** Creates an entry if its name is free, in one step for all clients of the filer. Its directory must exist. */
+    /**
+     * Creates an entry if the name is free, atomically across all clients of the filer. The parent directory must
+     * exist.
+     */
     public Created create(String path, Entry entry) throws IOException {
         MustWaitException.check();
         int slash = path.lastIndexOf('/');
@@ -95,14 +112,18 @@ public final class ClusterFiles {
         return new Created(Failures.requireAccepted(outcome).getEntry(), true);
     }
 
-    /** Changes parts of an entry. @return all of it, as it is now */
+    /**
+     * Modifies parts of an entry.
+     *
+     * @return the complete updated entry
+     */
     public Entry modify(EntryModification.Builder change) throws IOException {
         MustWaitException.check();
         EntryModification sent = change.clearSignatures().addSignatures(signature).build();
         return Failures.requireAccepted(ask(() -> filer.conditionally().modify(sent))).getEntry();
     }
 
-    /** Deletes a file, or an empty directory. */
+    /** Deletes a file or an empty directory. */
     public void delete(String path) throws IOException {
         MustWaitException.check();
         int slash = path.lastIndexOf('/');
@@ -111,7 +132,11 @@ public final class ClusterFiles {
         if (!wasThere) throw new ErrnoException(Errno.ENOENT, path + " was deleted by another client");
     }
 
-    /** @param replaces a file or an empty directory with the new name; else EEXIST */
+    /**
+     * Renames an entry.
+     *
+     * @param replaces whether to replace an existing file or empty directory instead of failing with EEXIST
+     */
     public void rename(String from, String to, boolean replaces) throws IOException {
         MustWaitException.check();
         Failures.requireAccepted(ask(() -> filer.conditionally().rename(ConditionalRename.newBuilder()
@@ -119,10 +144,10 @@ public final class ClusterFiles {
     }
 
     /**
-     * Deletes a name of a file that a program still has open.
+     * Unlinks a file that is still open.
      *
-     * @param isOpen whether an entry is that of the open file
-     * @return the entry, if that was its last name. Its data is left then, and must be given to {@link #dropData}
+     * @param isOpen tests whether an entry belongs to the open file
+     * @return the entry, if this was its last link; its data is then kept and must be passed to {@link #dropData}
      */
     public Optional<Entry> deleteOpen(String path, Predicate<Entry> isOpen) throws IOException {
         return change(List.of(path), names -> {
@@ -133,10 +158,10 @@ public final class ClusterFiles {
     }
 
     /**
-     * Moves a file over another one that a program still has open.
+     * Renames a file over one that is still open. Returns the replaced entry as {@link #deleteOpen} does.
      *
-     * @param nowNanos when the file was changed by that
-     * @param isOpen as for {@link #deleteOpen}, which says what is returned, too
+     * @param nowNanos the file's new change time
+     * @param isOpen see {@link #deleteOpen}
      */
     public Optional<Entry> renameOverOpen(String from, String to, long nowNanos, Predicate<Entry> isOpen) throws IOException {
         return change(List.of(from, to), names -> {
@@ -150,9 +175,10 @@ public final class ClusterFiles {
     }
 
     /**
-     * Has the filer delete data that no entry has any more. It knows whether another filer gave the file a new name meanwhile.
+     * Has the filer delete chunks that no entry references. The filer knows whether another filer has relinked the file
+     * in the meantime.
      *
-     * @param path a free one, which others never see
+     * @param path an unused path, which is never visible to other clients
      */
     public void dropData(String path, List<FileChunk> chunks) throws IOException {
         if (chunks.isEmpty()) return;
@@ -163,7 +189,11 @@ public final class ClusterFiles {
         });
     }
 
-    /** Two files change places. @param nowNanos when both were changed by that */
+    /**
+     * Exchanges two files.
+     *
+     * @param nowNanos the new change time of both
+     */
     public void exchange(String one, String other, long nowNanos) throws IOException {
         change(List.of(one, other), names -> {
             Entry first = require(names, one);
@@ -182,7 +212,12 @@ public final class ClusterFiles {
                 .setCtimeNs((int) Math.floorMod(nowNanos, EpochNanos.PER_SECOND))).build();
     }
 
-    /** Gives a file another name. @param newId of the link, if the file has only one name so far. @return the file with its names */
+    /**
+     * Creates a hard link.
+     *
+     * @param newId the hard link ID to use if the file has only one link so far
+     * @return the updated entry
+     */
     public Entry link(String existing, String name, ByteString newId, long nowSeconds, int nowNanos) throws IOException {
         return change(List.of(existing, name), names -> {
             Entry file = require(names, existing);
@@ -205,18 +240,22 @@ public final class ClusterFiles {
         return filer.conditionally().transact(paths, List.of(signature), step);
     }
 
-    /** Whether the filer may store small pieces itself, because its rules say where. */
+    /** Returns whether placement is left to the filer's rules, so that the filer can store small pieces itself. */
     public boolean followsRules() {
         return placement.equals(Placement.DEFAULT);
     }
 
-    /** Stores bytes of a file, which no entry has yet. @param synced whether they must be on disks */
+    /**
+     * Uploads file data as a chunk that no entry references yet.
+     *
+     * @param synced whether the data must be synced to disk
+     */
     public FileChunk store(String path, byte[] content, long offset, boolean synced) throws IOException {
         MustWaitException.check();
         return filer.data().write(path, content, offset, placement, synced);
     }
 
-    /** Fills a buffer with what chunks hold; bytes without a chunk are zeros. */
+    /** Fills a buffer from a file's chunks; ranges without a chunk read as zeros. */
     public void read(Entry file, long offset, ByteBuffer to) throws IOException {
         MustWaitException.check();
         try (InputStream in = filer.data().open(file, offset, to.remaining())) {
@@ -229,24 +268,27 @@ public final class ClusterFiles {
         }
     }
 
-    /** The entry with its content in the cluster, where that was only at a remote storage. */
+    /**
+     * Returns the entry with its content in the cluster, fetching the content first if it exists only in remote
+     * storage.
+     */
     public Entry withContent(String path, Entry entry) throws IOException {
         MustWaitException.check();
         return filer.withContent(path, entry);
     }
 
-    /** Takes what these volumes have got so far to the disks. */
+    /** Syncs all data written to these volumes so far to disk. */
     public void sync(String path, Collection<VolumeId> volumes) throws IOException {
         MustWaitException.check();
         filer.data().sync(path, volumes);
     }
 
-    /** The time up to which all changes are visible, by the filer's clock. */
+    /** Returns the time, by the filer's clock, up to which all changes are visible. */
     public long latestChange() throws IOException {
         return filer.latestChangeNanos();
     }
 
-    /** Follows all changes below a path that others make. */
+    /** Subscribes to other clients' changes under a path. */
     public ChangeStream follow(String path, long sinceNanos) {
         return filer.follow(SubscribeMetadataRequest.newBuilder()
                 .setClientName("mount").setSignature(signature)

@@ -6,11 +6,11 @@ import dev.kelpfs.mount.kernel.ErrnoException;
 import dev.kelpfs.mount.kernel.StaleNodeException;
 import dev.kelpfs.wire.kelp.EntryOutcome;
 
-/** Translates refusals of filers into error numbers. Pure. */
+/** Maps filer errors to errno values. Stateless. */
 public final class Failures {
     private Failures() {}
 
-    /** The number for any failure; EIO where nothing fits better. */
+    /** Returns the errno for a failure, or EIO if nothing more specific applies. */
     public static int errno(Throwable failure) {
         return switch (failure) {
             case ErrnoException known -> known.errno();
@@ -32,7 +32,11 @@ public final class Failures {
         };
     }
 
-    /** @throws ErrnoException if the filer refused the change */
+    /**
+     * Returns the outcome if the change was accepted.
+     *
+     * @throws ErrnoException if the filer rejected the change
+     */
     static EntryOutcome requireAccepted(EntryOutcome outcome) throws ErrnoException {
         int errno = switch (outcome.getRefusal()) {
             case ENTRY_ACCEPTED -> 0;

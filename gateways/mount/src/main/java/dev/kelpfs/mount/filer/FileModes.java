@@ -3,8 +3,8 @@ package dev.kelpfs.mount.filer;
 import dev.kelpfs.entry.EntryMode;
 
 /**
- * Translates between the modes of entries, whose kinds have the bits of Go, and those of {@code stat}. Mounts store the special bits 07000
- * as POSIX has them, others as Go does; both are read. Pure.
+ * Converts between entry modes, which use Go's file type bits, and {@code stat} modes. Mounts store the special bits
+ * 07000 in POSIX form and other clients in Go's form; both are read. Stateless.
  *
  * <p>Source: docs/protocol/filer.md, File mode.
  */
@@ -55,7 +55,7 @@ public final class FileModes {
         return kind | (mode & PERMISSIONS);
     }
 
-    /** The mode of a file that was changed by somebody who must not pass on the rights of its owner. */
+    /** Clears the setuid and setgid bits, as required when an unprivileged user modifies a file. */
     public static int withoutPrivileges(int mode) {
         int left = mode & ~SETUID;
         return (mode & 0010) != 0 ? left & ~SETGID : left;

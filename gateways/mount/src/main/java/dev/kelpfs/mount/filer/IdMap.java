@@ -3,7 +3,7 @@ package dev.kelpfs.mount.filer;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Numbers of users or groups that are others at the filer. Immutable. */
+/** Maps local user or group IDs to different IDs on the filer. Immutable. */
 public final class IdMap {
     private final Map<Integer, Integer> toFiler = new HashMap<>();
     private final Map<Integer, Integer> toLocal = new HashMap<>();
@@ -11,8 +11,10 @@ public final class IdMap {
     private IdMap() {}
 
     /**
-     * @param pairs {@code local:filer}, comma separated; may be empty
-     * @throws IllegalArgumentException if a pair is wrong
+     * Parses an ID mapping.
+     *
+     * @param pairs comma-separated {@code local:filer} pairs; may be empty
+     * @throws IllegalArgumentException if a pair is malformed
      */
     public static IdMap parse(String pairs) {
         IdMap map = new IdMap();

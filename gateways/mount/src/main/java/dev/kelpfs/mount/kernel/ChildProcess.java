@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Starts programs that get open files of this process, which those of {@link ProcessBuilder} never do. Safe for all threads. */
+/** Spawns processes that inherit file descriptors, which {@link ProcessBuilder} cannot do. Thread-safe. */
 final class ChildProcess {
     private static final int ACTIONS_BYTES = 256;
     private static final int USUAL_DESCRIPTORS = 3;
@@ -16,11 +16,13 @@ final class ChildProcess {
     private ChildProcess() {}
 
     /**
-     * @param command a program on the path, and its arguments
-     * @param environment all of it, as {@code NAME=value}
-     * @param descriptors those of this process, by the numbers that they get there. All others but the usual three are closed, if the C
-     *     library can do that
-     * @return its number
+     * Spawns a process.
+     *
+     * @param command an executable on the path, followed by its arguments
+     * @param environment the complete environment, as {@code NAME=value}
+     * @param descriptors maps descriptor numbers in the child to descriptors of this process. All others except the
+     *     three standard streams are closed, if the C library supports it
+     * @return the process ID
      */
     static int start(Arena arena, MemorySegment state, List<String> command, List<String> environment, Map<Integer, Integer> descriptors)
             throws IOException {

@@ -1,6 +1,6 @@
 package dev.kelpfs.mount.kernel;
 
-/** Error numbers of Linux, the same on all machines that Kelp runs on. See {@code asm-generic/errno.h}. */
+/** Linux error numbers, which are identical on all platforms that Kelp runs on. See {@code asm-generic/errno.h}. */
 public final class Errno {
     public static final int EPERM = 1;
     public static final int ENOENT = 2;

@@ -2,7 +2,7 @@ package dev.kelpfs.mount.kernel;
 
 import java.io.IOException;
 
-/** A request that ends with an error number of Linux. */
+/** Fails a request with a Linux error number. */
 public final class ErrnoException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -13,7 +13,7 @@ public final class ErrnoException extends IOException {
         this.errno = errno;
     }
 
-    /** One of {@link Errno}. */
+    /** Returns one of the {@link Errno} constants. */
     public int errno() {
         return errno;
     }

@@ -1,16 +1,16 @@
 package dev.kelpfs.mount.kernel;
 
 /**
- * What the kernel knows of a file or directory.
+ * The attributes of a file or directory, as the kernel sees them.
  *
- * @param inode number that programs see
- * @param mode type and permissions as in {@code stat}
- * @param links number of names
- * @param size in bytes
- * @param blocks stored data in units of 512 bytes
- * @param device of a device file, as the kernel encodes it
- * @param accessedNs times in nanoseconds since 1970
- * @param isPlain whether it certainly has no extended attributes
+ * @param inode the inode number visible to applications
+ * @param mode the type and permissions, as in {@code stat}
+ * @param links the hard link count
+ * @param size the size in bytes
+ * @param blocks the stored data in 512-byte units
+ * @param device the device number of a device file, in the kernel's encoding
+ * @param accessedNs the access time; all times are in nanoseconds since the epoch
+ * @param isPlain whether the file is known to have no extended attributes
  */
 public record FileAttributes(
         long inode, int mode, int links, int uid, int gid, long size, long blocks, int device, long accessedNs, long modifiedNs,
@@ -31,7 +31,7 @@ public record FileAttributes(
         return new FileAttributes(inode, mode, changed, uid, gid, size, blocks, device, accessedNs, modifiedNs, changedNs, isPlain);
     }
 
-    /** The same after a change at this time. */
+    /** Returns a copy with the given modification and change time. */
     public FileAttributes changedAt(long nanos) {
         return new FileAttributes(inode, mode, links, uid, gid, size, blocks, device, accessedNs, nanos, nanos, isPlain);
     }

@@ -8,8 +8,8 @@ import java.nio.ByteOrder;
 import java.nio.charset.CharacterCodingException;
 
 /**
- * A request of the kernel: a header of {@value #HEADER_BYTES} bytes and a body, in the byte order of the machine. Offsets count from the
- * beginning of the body. It is valid until its handler has returned.
+ * A FUSE request: a {@value #HEADER_BYTES}-byte header followed by a body, in native byte order. Offsets are relative
+ * to the start of the body. Valid only until its handler returns.
  *
  * <pre>
  * 0 length u32 | 4 operation u32 | 8 unique u64 | 16 node u64 | 24 uid u32 | 28 gid u32 | 32 pid u32 | 36 reserved u32
@@ -22,34 +22,38 @@ public final class FuseRequest {
 
     private final ByteBuffer message;
 
-    /** @param message the whole request from position 0 to its limit */
+    /**
+     * Wraps a request.
+     *
+     * @param message the complete request, from position 0 to the limit
+     */
     public FuseRequest(ByteBuffer message) {
         this.message = message.order(ByteOrder.nativeOrder());
     }
 
-    /** A copy that stays valid. */
+    /** Returns a copy that stays valid after the handler returns. */
     FuseRequest copy() {
         byte[] bytes = new byte[message.limit()];
         message.get(0, bytes);
         return new FuseRequest(ByteBuffer.wrap(bytes));
     }
 
-    /** One of {@link Operation}. */
+    /** Returns one of the {@link Operation} constants. */
     public int operation() {
         return message.getInt(4);
     }
 
-    /** Names the request in its answer. */
+    /** Returns the request ID, which the response must echo. */
     public long unique() {
         return message.getLong(8);
     }
 
-    /** Id of the file or directory that it is about, as an earlier answer gave it. The root has 1. */
+    /** Returns the ID of the target node, as assigned in an earlier response. The root is 1. */
     public long node() {
         return message.getLong(16);
     }
 
-    /** The user who asks. */
+    /** Returns the caller's user ID. */
     public int uid() {
         return message.getInt(24);
     }
@@ -70,12 +74,12 @@ public final class FuseRequest {
         return message.getLong(HEADER_BYTES + offset);
     }
 
-    /** The bytes from an offset on, up to the end of the request or a smaller count. Not copied. */
+    /** Returns a view of {@code count} bytes at an offset, without copying. */
     public ByteBuffer bytesAt(int offset, int count) {
         return message.slice(HEADER_BYTES + offset, count);
     }
 
-    /** Offset behind the text at an offset, which ends with a zero byte. */
+    /** Returns the offset just past the NUL-terminated string at an offset. */
     public int endOfText(int offset) {
         int at = HEADER_BYTES + offset;
         while (message.get(at) != 0) at++;
@@ -83,9 +87,9 @@ public final class FuseRequest {
     }
 
     /**
-     * The text at an offset.
+     * Returns the NUL-terminated string at an offset.
      *
-     * @throws ErrnoException EILSEQ if it is not UTF-8: filers have no other names
+     * @throws ErrnoException EILSEQ if it is not UTF-8, the only encoding that filers support for names
      */
     public String textAt(int offset) throws ErrnoException {
         byte[] bytes = new byte[endOfText(offset) - offset - 1];

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a request: a header of {@value #HEADER_BYTES} bytes, written last, and a body. The end of the body can be in
- * other memory. For one thread.
+ * A FUSE response: a {@value #HEADER_BYTES}-byte header, written last, followed by a body. The tail of the body can be
+ * in external memory. Not thread-safe.
  *
  * <pre>
  * 0 length u32 | 4 error i32, negative or 0 | 8 unique u64
@@ -28,35 +28,43 @@ public final class FuseResponse implements ReadAnswer {
     private final ByteBuffer message;
     private final @Nullable ResponseBuffers memory;
     private int end = HEADER_BYTES;
-    /** The end of the body, in its order. */
+    /** External parts that form the tail of the body, in order. */
     private List<Part> parts = List.of();
 
     private record Part(MemorySegment bytes, Runnable release) {}
 
-    /** @param message written from position 0 on; large enough for the answer */
+    /**
+     * Creates a response.
+     *
+     * @param message the buffer to write from position 0; must be large enough for the response
+     */
     public FuseResponse(ByteBuffer message) {
         this(message, null);
     }
 
-    /** The same. @param memory for what a program reads, if the message has no space for it */
+    /**
+     * Creates a response that can overflow into pooled buffers.
+     *
+     * @param memory supplies buffers for read data that does not fit in the message
+     */
     FuseResponse(ByteBuffer message, @Nullable ResponseBuffers memory) {
         this.message = message.order(ByteOrder.nativeOrder());
         this.memory = memory;
     }
 
-    /** Drops what was written. */
+    /** Discards everything written so far. */
     void reset() {
         end = HEADER_BYTES;
         release();
     }
 
-    /** Gives back the memory that is not its own. Called when it was sent, and if that was not possible. */
+    /** Releases the external parts. Called after sending, whether or not that succeeded. */
     void release() {
         parts.forEach(part -> part.release.run());
         parts = List.of();
     }
 
-    /** Length of the body so far. */
+    /** Returns the current length of the body. */
     public int bytes() {
         return end - HEADER_BYTES;
     }
@@ -101,14 +109,12 @@ public final class FuseResponse implements ReadAnswer {
         parts.add(new Part(bytes, release));
     }
 
-    /** Keeps only the first bytes of the body. */
+    /** Truncates the body to the given length. */
     public void shorten(int bytes) {
         end = HEADER_BYTES + bytes;
     }
 
-    /**
-     * 88 bytes. See {@code struct fuse_attr}.
-     */
+    /** Writes a {@code struct fuse_attr} (88 bytes). */
     private void putAttributes(FileAttributes file) {
         putLong(file.inode()).putLong(file.size()).putLong(file.blocks());
         putLong(seconds(file.accessedNs())).putLong(seconds(file.modifiedNs())).putLong(seconds(file.changedNs()));
@@ -116,17 +122,22 @@ public final class FuseResponse implements ReadAnswer {
         putInt(file.mode()).putInt(file.links()).putInt(file.uid()).putInt(file.gid()).putInt(file.device()).putInt(BLOCK_BYTES).putInt(0);
     }
 
-    /** 104 bytes. @param validNs how long the kernel may use them without asking. See {@code struct fuse_attr_out} */
+    /**
+     * Writes a {@code struct fuse_attr_out} (104 bytes).
+     *
+     * @param validNs how long the kernel may cache the attributes
+     */
     public FuseResponse putAttributes(FileAttributes file, long validNs) {
         putLong(validNs / EpochNanos.PER_SECOND).putInt(nanos(validNs)).putInt(0).putAttributes(file);
         return this;
     }
 
     /**
-     * A name that was found or made. Each of them counts as one look-up of the node, which the kernel gives back by FORGET.
+     * Writes a {@code struct fuse_entry_out} for an entry that was looked up or created. Each one increments the node's
+     * lookup count, which the kernel later decrements with FORGET.
      *
-     * @param nameNs how long the kernel may use the name without asking
-     * @param validNs the same for the attributes. See {@code struct fuse_entry_out}
+     * @param nameNs how long the kernel may cache the name
+     * @param validNs how long the kernel may cache the attributes
      */
     public FuseResponse putEntry(long node, FileAttributes file, long nameNs, long validNs) {
         putLong(node).putLong(1).putLong(nameNs / EpochNanos.PER_SECOND).putLong(validNs / EpochNanos.PER_SECOND);
@@ -134,7 +145,7 @@ public final class FuseResponse implements ReadAnswer {
         return this;
     }
 
-    /** A name that does not exist, which the kernel may remember for a time. */
+    /** Writes a negative entry, which the kernel may cache for the given time. */
     public FuseResponse putAbsence(long validNs) {
         int start = end;
         putLong(0).putLong(0).putLong(validNs / EpochNanos.PER_SECOND).putLong(0).putInt(nanos(validNs));
@@ -142,19 +153,23 @@ public final class FuseResponse implements ReadAnswer {
         return this;
     }
 
-    /** @param flags of {@link OpenFlags}. See {@code struct fuse_open_out} */
+    /**
+     * Writes a {@code struct fuse_open_out}.
+     *
+     * @param flags a combination of {@link OpenFlags}
+     */
     public FuseResponse putOpened(long handle, int flags) {
         return putLong(handle).putInt(flags).putInt(0);
     }
 
     /**
-     * One name of a directory.
+     * Writes one directory entry.
      *
-     * @param next where to continue behind it
-     * @param limit bytes that the kernel has room for
-     * @param withEntry whether an entry precedes it, as READDIRPLUS wants
-     * @param node 0 for names that the kernel is not to remember
-     * @return false if there is no room; nothing is written then
+     * @param next the offset of the following entry
+     * @param limit the size of the kernel's buffer
+     * @param withEntry whether to prepend the entry structure that READDIRPLUS requires
+     * @param node the node ID, or 0 if the kernel must not cache the name
+     * @return false if the entry does not fit, in which case nothing is written
      */
     public boolean putName(
             byte[] name, long next, FileAttributes file, int limit, boolean withEntry, long node, long nameNs, long validNs) {
@@ -170,7 +185,12 @@ public final class FuseResponse implements ReadAnswer {
         return true;
     }
 
-    /** Completes the message. @param errno 0 for success; else the body is dropped. @return its length without {@link #parts} */
+    /**
+     * Completes the message.
+     *
+     * @param errno 0 for success; otherwise the body is discarded
+     * @return the message length, excluding {@link #parts}
+     */
     int complete(long unique, int errno) {
         if (errno != 0) reset();
         long length = end;
@@ -179,12 +199,16 @@ public final class FuseResponse implements ReadAnswer {
         return end;
     }
 
-    /** What has to be sent behind the message. */
+    /** Returns the external parts to send after the message. */
     List<MemorySegment> parts() {
         return parts.isEmpty() ? List.of() : parts.stream().map(Part::bytes).toList();
     }
 
-    /** Completes a message that no request asked for. @return its length */
+    /**
+     * Completes an unsolicited notification.
+     *
+     * @return the message length
+     */
     int completeNotice(int code) {
         message.putInt(0, end).putInt(4, code).putLong(8, 0);
         return end;

@@ -1,6 +1,9 @@
 package dev.kelpfs.mount.kernel;
 
-/** Settles version and features with the kernel. See {@code struct fuse_init_in}, {@code struct fuse_init_out}. */
+/**
+ * Negotiates the protocol version and features with the kernel. See {@code struct fuse_init_in} and
+ * {@code struct fuse_init_out}.
+ */
 final class Handshake {
     private static final int MAJOR = 7;
     private static final int MINOR = 38;
@@ -14,12 +17,12 @@ final class Handshake {
     private static final int PARALLEL_DIRECTORIES = 1 << 18;
     private static final int MAX_PAGES = 1 << 22;
     private static final int CACHES_SYMLINKS = 1 << 23;
-    /** The kernel drops content only when it is told to, or opens a file again. */
+    /** The kernel drops cached content only on explicit invalidation or when a file is reopened. */
     private static final int EXPLICIT_INVALIDATION = 1 << 25;
     private static final int KILLS_PRIVILEGES = 1 << 28;
     /**
-     * Without truncation as a part of opening: the kernel would refuse to open a running program only after that, and the program would be
-     * killed.
+     * The features to request. Atomic truncate-on-open is omitted: the kernel would reject opening a running executable
+     * only after it had been truncated, which would kill the process.
      */
     private static final int WANTED = ASYNC_READ | LOCKS_OF_PARTS | LOCKS_OF_FILES | BIG_WRITES
             | LISTS_WITH_ATTRIBUTES | LISTS_AS_NEEDED | ASYNC_DIRECT | PARALLEL_DIRECTORIES | MAX_PAGES | CACHES_SYMLINKS
@@ -30,12 +33,12 @@ final class Handshake {
     private static final int UNUSED_WORDS = 8;
 
     private static final int HAS_MORE_FLAGS = 1 << 30;
-    /** The kernel can send requests again that a process has not answered. The seventh of the further flags. */
+    /** The kernel can resend unanswered requests. Bit 7 of the extended flags. */
     private static final int SENDS_AGAIN = 1 << 7;
 
     private Handshake() {}
 
-    /** Whether another process can go on with the connection. */
+    /** Returns whether another process can take over the connection. */
     static boolean canContinue(FuseRequest first) {
         return (first.intAt(12) & HAS_MORE_FLAGS) != 0 && (first.intAt(16) & SENDS_AGAIN) != 0;
     }
@@ -44,7 +47,7 @@ final class Handshake {
         int minor = Math.min(MINOR, first.intAt(4));
         response.putInt(MAJOR).putInt(minor).putInt(KernelConnection.MOST_DATA_BYTES).putInt(first.intAt(12) & WANTED);
         response.putInt(CONGESTED << 16 | MOST_IN_BACKGROUND).putInt(KernelConnection.MOST_DATA_BYTES);
-        // Times are exact to a nanosecond.
+        // Timestamp granularity is one nanosecond.
         response.putInt(1).putInt(KernelConnection.MOST_DATA_BYTES / PAGE_BYTES);
         for (int i = 0; i < UNUSED_WORDS; i++) response.putInt(0);
     }

@@ -1,11 +1,14 @@
 package dev.kelpfs.mount.kernel;
 
-/** Has the kernel drop what it remembers. Safe for all threads but those that serve a request on the same file or directory. */
+/**
+ * Invalidates the kernel's caches. Thread-safe, but must not be called by a thread that is serving a request on the
+ * same file or directory.
+ */
 public interface KernelCache {
-    /** A name in a directory, whether it existed or not. */
+    /** Invalidates a directory entry, whether positive or negative. */
     void forgetName(long directory, String name);
 
-    /** Content and attributes of a file, or names of a directory. */
+    /** Invalidates a file's content and attributes, or a directory's listing. */
     void forgetContent(long node);
 
     void forgetAttributes(long node);

@@ -20,12 +20,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mounted directory and the threads that serve it. A few of them receive requests and answer what needs no server; all else runs on
- * virtual threads, as many as the kernel has requests open. Every request gets an answer, whatever its handler does: without one, its
- * program could not even be killed.
+ * A mounted directory and the threads that serve it. A few receiver threads read requests and handle those that need no
+ * server; everything else runs on one virtual thread per outstanding request. Every request gets a response, whatever
+ * its handler does, because otherwise the calling process could not even be killed.
  */
 public final class KernelConnection implements KernelCache, AutoCloseable {
-    /** Most data in one request or answer; the kernel sends no more. */
+    /** Maximum payload of a request or response; the kernel never sends more. */
     public static final int MOST_DATA_BYTES = 1 << 20;
     private static final int RECEIVERS = 4;
     private static final int IDLE_SECONDS = 60;
@@ -42,13 +42,14 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     private final ResponseBuffers memory = new ResponseBuffers(MESSAGE_BYTES);
     private final ExecutorService waiting = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("mount-", 0).factory());
     /**
-     * Tells the kernel what it must drop. The kernel takes that when no request on the same directory or page is open. Virtual threads
-     * share as many platform threads as there are processors: if these waited in system calls, such a request would never get its answer.
+     * Sends invalidations, which the kernel blocks while a request on the same directory or page is outstanding. This
+     * needs a platform thread: virtual threads share one carrier per CPU, and if all carriers blocked in system calls,
+     * that request would never complete.
      */
     private final ThreadPoolExecutor notices = new ThreadPoolExecutor(
             1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
             Thread.ofPlatform().name("mount-notices").daemon().factory());
-    /** Threads that wait for locks, by their requests. */
+    /** Threads blocked on file locks, by request ID. */
     private final Map<Long, Thread> locking = new ConcurrentHashMap<>();
     private final List<Thread> receivers = new ArrayList<>();
     private final CountDownLatch ended = new CountDownLatch(RECEIVERS);
@@ -66,7 +67,7 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     /**
      * Mounts a directory and serves it until it is unmounted.
      *
-     * @throws IOException if it cannot be mounted; the message says what is missing
+     * @throws IOException if it cannot be mounted; the message names the missing prerequisite
      */
     public static KernelConnection open(MountPoint place, RequestHandler handler) throws IOException {
         KernelConnection connection = new KernelConnection(place, place.mount(), handler);
@@ -90,15 +91,15 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     }
 
     /**
-     * Serves a directory whose process has ended, over the connection that this one got. The kernel sends again what was not answered, and
-     * looks up all names anew.
+     * Takes over a mount whose process has died, using the inherited connection. The kernel resends unanswered requests
+     * and looks up all names again.
      */
     public static KernelConnection resume(MountPoint place, RequestHandler handler) {
         KernelConnection connection = new KernelConnection(place, Watchdog.CONNECTION, handler);
         connection.canContinue = true;
         connection.notify(FORGET_ALL_NAMES, body -> { });
         connection.notify(SEND_AGAIN, body -> { });
-        // Not before, as what this process had received by then would come again, too.
+        // Start only now; requests received before the resend notification would be delivered twice.
         connection.startReceivers();
         return connection;
     }
@@ -109,12 +110,12 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
         }
     }
 
-    /** Has another process serve the directory if this one is killed. */
+    /** Arranges for another process to take over the mount if this one is killed. */
     public void outlive(Restart restart) throws IOException {
         watchdog = Watchdog.start(place.directory(), restart, canContinue ? device : -1);
     }
 
-    /** Waits until the directory is unmounted, by anybody. */
+    /** Waits until the directory is unmounted, by this or any other process. */
     public void awaitUnmounted() throws InterruptedException {
         ended.await();
     }
@@ -128,25 +129,30 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
         }
     }
 
-    /** @return null when the directory is unmounted */
+    /** Reads the next request, or returns null once the directory is unmounted. */
     private @Nullable FuseRequest receive(Buffer in) {
         while (true) {
             long length = SystemCalls.call(SystemCalls.READ, in.state, device, in.memory.address(), in.memory.byteSize(), 0, 0);
             if (length >= FuseRequest.HEADER_BYTES) return new FuseRequest(in.bytes.slice(0, (int) length));
             int errno = SystemCalls.errno(in.state);
-            // ENOENT: the request was given up while it was handed over.
+            // ENOENT means that the request was aborted during delivery.
             if (errno != Errno.ENOENT && errno != Errno.EINTR && errno != Errno.EAGAIN) return null;
         }
     }
 
-    /** @param in has the request @return the buffer for the next one */
+    /**
+     * Handles a request or hands it off to a virtual thread.
+     *
+     * @param in the buffer that holds the request
+     * @return the buffer to use for the next request
+     */
     private Buffer dispatch(FuseRequest request, Buffer in) {
         if (Operation.hasNoResponse(request.operation())) {
             takeNotice(request);
             return in;
         }
         if (respond(request)) return in;
-        // What a program writes is not copied.
+        // Hand off the buffer itself to avoid copying the written data.
         if (request.operation() == Operation.WRITE) {
             waiting.execute(() -> {
                 try {
@@ -163,7 +169,10 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
         return in;
     }
 
-    /** Only a lock can take so long that a program gives up. All other requests go on, because they end by themselves. */
+    /**
+     * Handles a request that the kernel can interrupt. Only lock waits can take long enough to need this; all other
+     * requests finish on their own.
+     */
     private void respondInterruptibly(FuseRequest request) {
         locking.put(request.unique(), Thread.currentThread());
         try {
@@ -184,7 +193,11 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
         for (int i = 0; i < count; i++) handler.forget(request.longAt(8 + 16 * i), request.longAt(16 + 16 * i));
     }
 
-    /** @return false if the request must wait, which this thread may not */
+    /**
+     * Handles a request and sends the response.
+     *
+     * @return false if the request would block and this thread must not
+     */
     private boolean respond(FuseRequest request) {
         Buffer out = memory.take(mostBytes(request));
         FuseResponse response = new FuseResponse(out.bytes, memory);
@@ -210,7 +223,7 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
 
     private static int mostBytes(FuseRequest request) {
         return switch (request.operation()) {
-            // What programs read is sent from other memory.
+            // Read data is sent from separate buffers.
             case Operation.READDIR, Operation.READDIRPLUS -> FuseResponse.HEADER_BYTES + request.intAt(16);
             case Operation.GETXATTR, Operation.LISTXATTR -> FuseResponse.HEADER_BYTES + request.intAt(0);
             default -> 0;
@@ -234,8 +247,8 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     }
 
     /**
-     * Returns when the kernel has done it. See {@code enum fuse_notify_code}. The kernel answers with an error if it does not know the
-     * file, which is as good.
+     * Sends a notification and waits until the kernel has processed it. See {@code enum fuse_notify_code}. The kernel
+     * returns an error if it does not know the file, which is harmless.
      */
     private void notify(int code, Consumer<FuseResponse> filled) {
         Buffer out = memory.take(0);
@@ -249,7 +262,11 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
         }
     }
 
-    /** @param parts what follows the bytes of the buffer */
+    /**
+     * Sends a response.
+     *
+     * @param parts data to send after the buffer's content
+     */
     private void send(Buffer out, int length, List<MemorySegment> parts) {
         if (parts.isEmpty()) {
             send(out, length);
@@ -261,11 +278,11 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     }
 
     private void send(Buffer out, int length) {
-        // The only failure is ENOENT: the program was killed, and nobody waits any more.
+        // The only possible error is ENOENT: the process was killed and no longer waits for the response.
         SystemCalls.call(SystemCalls.WRITE, out.state, device, out.memory.address(), length, 0, 0);
     }
 
-    /** Unmounts the directory, also while programs use it, and waits for the requests that are being handled. */
+    /** Unmounts the directory, even if it is in use, and waits for in-flight requests. */
     @Override
     public void close() throws IOException {
         if (isUnmounted.compareAndSet(false, true)) {

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Mounts and unmounts a directory. Root does it by itself, other users through {@code fusermount3}, which hands the connection back over a
- * socket.
+ * Mounts and unmounts a directory. Root does so directly; other users go through {@code fusermount3}, which passes the
+ * connection back over a socket.
  *
- * @param directory absolute path
- * @param source shown by {@code df} and {@code mount}
- * @param type shown there after {@code fuse.}
- * @param allowsOthers whether other users than the caller see the files
+ * @param directory the absolute path
+ * @param source the source shown by {@code df} and {@code mount}
+ * @param type the subtype shown after {@code fuse.}
+ * @param allowsOthers whether users other than the caller can access the files
  */
 public record MountPoint(String directory, String source, String type, boolean allowsOthers, boolean isReadOnly) {
     private static final long CLOSED_AT_EXEC = 0x80000;
@@ -28,7 +28,7 @@ public record MountPoint(String directory, String source, String type, boolean a
     private static final int HANDED_DOWN = 3;
     private static final int HEADER_BYTES = 56;
 
-    /** @return the descriptor of the connection */
+    /** Mounts the directory and returns the connection's file descriptor. */
     int mount() throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = SystemCalls.state(arena);
@@ -86,7 +86,11 @@ public record MountPoint(String directory, String source, String type, boolean a
         }
     }
 
-    /** Receives the descriptor, which follows the header of a control message. @return -1 if none came */
+    /**
+     * Receives the file descriptor from a control message.
+     *
+     * @return the descriptor, or -1 if none was received
+     */
     private static int receive(Arena arena, MemorySegment state, int socket) {
         MemorySegment header = arena.allocate(HEADER_BYTES, Long.BYTES);
         MemorySegment vector = arena.allocate(16, Long.BYTES);
@@ -101,7 +105,7 @@ public record MountPoint(String directory, String source, String type, boolean a
         return received <= 0 || header.get(ValueLayout.JAVA_LONG, 40) == 0 ? -1 : control.get(ValueLayout.JAVA_INT, 16);
     }
 
-    /** Whether its last mount has ended without unmounting it, so that every access fails. */
+    /** Returns whether the previous mount process exited without unmounting, so that every access fails. */
     public boolean isDead() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = SystemCalls.state(arena);
@@ -112,7 +116,7 @@ public record MountPoint(String directory, String source, String type, boolean a
         }
     }
 
-    /** Detaches the directory, also while programs use it. Does nothing if it is not mounted. */
+    /** Detaches the directory, even if it is in use. Does nothing if it is not mounted. */
     public void unmount() throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = SystemCalls.state(arena);

@@ -1,6 +1,6 @@
 package dev.kelpfs.mount.kernel;
 
-/** A request must wait for a server or a lock, so that the thread which receives requests cannot handle it. */
+/** Signals that a request would block on a server or lock, and so cannot be handled on a receiver thread. */
 public final class MustWaitException extends RuntimeException {
     private static final long serialVersionUID = 1L;
     @SuppressWarnings("StaticAssignmentOfThrowable") // Immutable and stackless; shared to avoid allocation on a hot path.
@@ -10,12 +10,16 @@ public final class MustWaitException extends RuntimeException {
         super("", null, false, false);
     }
 
-    /** Called before anything that can take longer than a few microseconds. @throws MustWaitException if this thread must not wait */
+    /**
+     * Must be called before anything that can take longer than a few microseconds.
+     *
+     * @throws MustWaitException if this thread must not block
+     */
     public static void check() {
         if (!mayWait()) throw INSTANCE;
     }
 
-    /** Whether this thread may wait. Only those that receive requests may not; they are no virtual threads. */
+    /** Returns whether this thread may block. Only receiver threads, which are platform threads, may not. */
     public static boolean mayWait() {
         return Thread.currentThread().isVirtual();
     }

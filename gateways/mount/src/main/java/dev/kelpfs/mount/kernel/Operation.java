@@ -1,6 +1,6 @@
 package dev.kelpfs.mount.kernel;
 
-/** Codes of requests. See {@code enum fuse_opcode}. */
+/** FUSE opcodes. See {@code enum fuse_opcode}. */
 public final class Operation {
     public static final int LOOKUP = 1;
     public static final int FORGET = 2;
@@ -44,7 +44,7 @@ public final class Operation {
 
     private Operation() {}
 
-    /** Whether the kernel waits for no answer. */
+    /** Returns whether the kernel expects no response to an operation. */
     static boolean hasNoResponse(int operation) {
         return operation == FORGET || operation == BATCH_FORGET || operation == INTERRUPT;
     }

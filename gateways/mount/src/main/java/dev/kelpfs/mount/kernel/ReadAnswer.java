@@ -3,16 +3,19 @@ package dev.kelpfs.mount.kernel;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 
-/** Takes the bytes that a program reads, one part behind the other. For one thread. */
+/** Receives the data for a read, one part after another. Not thread-safe. */
 public interface ReadAnswer {
-    /** Reserves space for the next bytes, to be filled by the caller before the answer is sent. It holds anything before. */
+    /**
+     * Reserves space for the next bytes, which the caller must fill before the response is sent. The initial content is
+     * undefined.
+     */
     ByteBuffer reserve(int count);
 
     /**
-     * Adds bytes that are sent from where they are.
+     * Appends bytes without copying them.
      *
-     * @param bytes outside the heap; they must not change until they are released
-     * @param release called once, when the answer was sent or has failed; never waits
+     * @param bytes off-heap memory that must not change until it is released
+     * @param release called once after the response is sent or fails; must not block
      */
     void putInPlace(MemorySegment bytes, Runnable release);
 }

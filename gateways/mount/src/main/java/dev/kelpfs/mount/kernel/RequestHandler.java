@@ -3,21 +3,24 @@ package dev.kelpfs.mount.kernel;
 import java.io.IOException;
 
 /**
- * Serves the requests of the kernel.
+ * Handles FUSE requests.
  *
- * <p>A request is first handled by the thread that received it, which must not wait. If its handler has to ask a server, it throws
- * {@link MustWaitException} before it changes anything, and runs again on a thread of its own.
+ * <p>A request first runs on the thread that received it, which must not block. If the handler needs to contact a
+ * server, it throws {@link MustWaitException} before changing anything and is rerun on a dedicated thread.
  */
 public interface RequestHandler {
     /**
-     * @param response gets the body of the answer, if there is one
-     * @throws IOException the request fails; the error number is that of an {@link ErrnoException}, else the one that {@link #errno} finds
+     * Handles a request.
+     *
+     * @param response receives the response body, if any
+     * @throws IOException to fail the request; the error number comes from an {@link ErrnoException}, or otherwise from
+     *     {@link #errno}
      */
     void handle(FuseRequest request, FuseResponse response) throws IOException;
 
-    /** The kernel gives back look-ups of a node. Never waits. */
+    /** Decrements a node's lookup count. Must not block. */
     void forget(long node, long count);
 
-    /** The error number for a failure, which it may log. */
+    /** Returns the error number for a failure, and may log it. */
     int errno(FuseRequest request, Throwable failure);
 }

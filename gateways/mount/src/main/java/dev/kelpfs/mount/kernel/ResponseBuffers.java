@@ -9,10 +9,10 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Buffers for answers, some of which are kept for the next ones. There are as many as requests that the kernel sends at the same time.
+ * A pool of response buffers, some of which are retained for reuse. One buffer is in use per concurrent kernel request.
  */
 final class ResponseBuffers {
-    /** An answer comes from so many places at most, beside its buffer: the blocks that a read of the largest size touches, and one more. */
+    /** Maximum number of external parts in a response: the blocks that a maximum-size read touches, plus one. */
     static final int MOST_PARTS = 4;
     private static final int SMALL_BYTES = 8 << 10;
     private static final int LARGE_KEPT = 8;
@@ -25,12 +25,12 @@ final class ResponseBuffers {
         this.largeBytes = largeBytes;
     }
 
-    /** Memory outside the heap, with space for the error number of a system call. For one thread at a time. */
+    /** An off-heap buffer, with space for a system call's errno. Not thread-safe. */
     static final class Buffer {
         final MemorySegment memory;
         final ByteBuffer bytes;
         final MemorySegment state;
-        /** For a call that takes its bytes from several places. */
+        /** The {@code iovec} array for a gathering write. */
         final MemorySegment places;
 
         Buffer(int size) {

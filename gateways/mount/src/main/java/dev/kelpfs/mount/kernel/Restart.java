@@ -5,20 +5,20 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * How a mount comes back when its process was killed.
+ * Specifies how a mount is restarted after its process is killed.
  *
- * @param command of this process, which is started once more
- * @param environment of this process
- * @param isRestarted whether this process was started so
- * @param hasConnection whether it got the open connection to the kernel; if not, the directory is mounted anew
+ * @param command this process's command line, which is run again
+ * @param environment this process's environment
+ * @param isRestarted whether this process is itself such a restart
+ * @param hasConnection whether it inherited the open kernel connection; if not, the directory is remounted
  */
 public record Restart(List<String> command, Map<String, String> environment, boolean isRestarted, boolean hasConnection) {
-    /** Environment variable that tells the next process of the connection. */
+    /** Environment variable that passes the connection state to the next process. */
     private static final String VARIABLE = "KELP_MOUNT_CONNECTION";
     private static final String OPEN = "open";
     private static final String CLOSED = "closed";
 
-    /** Nothing is started. */
+    /** Disables restarts. */
     public static final Restart NONE = new Restart(List.of(), Map.of(), false, false);
 
     public static Restart of(List<String> command, Map<String, String> environment) {
@@ -26,7 +26,7 @@ public record Restart(List<String> command, Map<String, String> environment, boo
         return new Restart(List.copyOf(command), Map.copyOf(environment), !state.isEmpty(), state.equals(OPEN));
     }
 
-    /** The environment for the next process. */
+    /** Returns the environment for the next process. */
     List<String> next(boolean hasConnection) {
         return Stream.concat(environment.entrySet().stream().filter(each -> !each.getKey().equals(VARIABLE))
                 .map(each -> each.getKey() + "=" + each.getValue()), Stream.of(VARIABLE + "=" + (hasConnection ? OPEN : CLOSED))).toList();

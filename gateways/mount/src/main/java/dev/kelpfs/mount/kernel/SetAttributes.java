@@ -5,7 +5,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * The attributes that a program wants to change; what is empty stays.
+ * The attribute changes in a SETATTR request; empty values are left unchanged.
  *
  * <pre>
  * 0 which u32 | 8 handle u64 | 16 size u64 | 32 atime u64 | 40 mtime u64 | 48 ctime u64 | 56 their nanoseconds, 3 u32
@@ -14,8 +14,8 @@ import java.util.OptionalLong;
  *
  * <p>See {@code struct fuse_setattr_in}.
  *
- * @param mode permissions with the special bits
- * @param losesPrivileges whether the file is no longer to run with the rights of its owner
+ * @param mode the permissions, including the special bits
+ * @param losesPrivileges whether to clear the setuid and setgid bits
  */
 public record SetAttributes(
         OptionalInt mode, OptionalInt uid, OptionalInt gid, OptionalLong size, OptionalLong accessedNs, OptionalLong modifiedNs,
@@ -31,7 +31,11 @@ public record SetAttributes(
     private static final int KILL_PRIVILEGES = 2048;
     private static final int PERMISSIONS = 07777;
 
-    /** @param nowNs taken where the program wants the current time */
+    /**
+     * Parses a request.
+     *
+     * @param nowNs the value to use where the request specifies the current time
+     */
     public static SetAttributes of(FuseRequest request, long nowNs) {
         int which = request.intAt(0);
         return new SetAttributes(

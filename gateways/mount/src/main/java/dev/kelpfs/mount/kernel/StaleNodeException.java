@@ -1,6 +1,9 @@
 package dev.kelpfs.mount.kernel;
 
-/** The kernel names a file that an earlier process of the mount had given it. Programs see ESTALE, or the kernel looks the path up anew. */
+/**
+ * Thrown when the kernel refers to a node issued by a previous mount process. Applications see ESTALE, or the kernel
+ * repeats the path lookup.
+ */
 public final class StaleNodeException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

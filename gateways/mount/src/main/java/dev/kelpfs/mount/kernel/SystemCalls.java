@@ -12,14 +12,15 @@ import java.lang.invoke.VarHandle;
 import java.util.Optional;
 
 /**
- * Functions of the C library that Java has no way to. All take words of 64 bits: on 64-bit Linux, a function reads as many registers as it
- * declares. One shape for all costs less time at the start than one for each.
+ * Bindings for C library functions that the JDK does not expose. All are linked with 64-bit word arguments, which works
+ * because on 64-bit Linux a function reads only the registers it declares. One shared signature links faster at startup
+ * than one per function.
  */
 final class SystemCalls {
     private static final MemoryLayout WORD = ValueLayout.JAVA_LONG;
     private static final FunctionDescriptor SIX_WORDS = FunctionDescriptor.of(WORD, WORD, WORD, WORD, WORD, WORD, WORD);
     private static final MemoryLayout STATE = Linker.Option.captureStateLayout();
-    /** Address and length of one place of {@link #WRITE_PLACES}. See {@code struct iovec}. */
+    /** Size of one {@code struct iovec} (address and length) for {@link #WRITEV}. */
     static final int PLACE_BYTES = 16;
     private static final VarHandle ERRNO = STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
 
@@ -36,7 +37,7 @@ final class SystemCalls {
     static final MethodHandle SPAWN = link("posix_spawnp");
     static final MethodHandle SPAWN_ACTIONS = link("posix_spawn_file_actions_init");
     static final MethodHandle SPAWN_DESCRIPTOR = link("posix_spawn_file_actions_adddup2");
-    /** Only in newer C libraries. */
+    /** Available only in newer C libraries. */
     static final Optional<MethodHandle> SPAWN_CLOSE_FROM = linkIfThere("posix_spawn_file_actions_addclosefrom_np");
     static final MethodHandle AWAIT_PROCESS = link("waitpid");
 
@@ -53,7 +54,7 @@ final class SystemCalls {
                 .map(address -> linker.downcallHandle(address, SIX_WORDS, Linker.Option.captureCallState("errno")));
     }
 
-    /** Memory in which a call leaves its error number. For one thread at a time. */
+    /** Allocates memory in which a call stores its errno. The memory must not be shared between threads. */
     static MemorySegment state(Arena arena) {
         return arena.allocate(STATE);
     }
@@ -62,7 +63,11 @@ final class SystemCalls {
         return (int) ERRNO.get(state, 0L);
     }
 
-    /** Runs a call. @return its result, of which functions that return an {@code int} set the lower half only */
+    /**
+     * Invokes a function.
+     *
+     * @return the result; functions that return an {@code int} set only the low 32 bits
+     */
     static long call(MethodHandle function, MemorySegment state, long a, long b, long c, long d, long e) {
         try {
             return (long) function.invokeExact(state, a, b, c, d, e, 0L);
@@ -72,7 +77,11 @@ final class SystemCalls {
         }
     }
 
-    /** The same for calls that return -1 or an error number as {@code int}. @throws IOException with what was tried */
+    /**
+     * Like {@link #call}, but for functions that return an {@code int}, with -1 indicating failure.
+     *
+     * @throws IOException on failure, describing the attempted operation
+     */
     static int require(String what, MethodHandle function, MemorySegment state, long a, long b, long c, long d, long e) throws IOException {
         int result = (int) call(function, state, a, b, c, d, e);
         if (result != -1) return result;

@@ -10,13 +10,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A shell that waits for the end of this process. If the directory is not unmounted then, it becomes the same command once more, which
- * serves the directory again. It has the connection to the kernel open meanwhile, so that programs wait instead of failing.
+ * A shell process that waits for this process to exit. If the directory is still mounted at that point, the shell execs
+ * the same command again to take over the mount. It holds the kernel connection open in between, so that applications
+ * block instead of failing.
  */
 final class Watchdog implements AutoCloseable {
-    /** The open connection, for the next process. */
+    /** File descriptor on which the next process inherits the connection. */
     static final int CONNECTION = 3;
-    /** One that was started again and ends sooner would end for ever. The directory is unmounted then. */
+    /**
+     * A restarted process that exits sooner than this is assumed to be in a crash loop, and the directory is unmounted.
+     */
     private static final int LEAST_SECONDS = 5;
     private static final int UNIX_STREAM_CLOSED_AT_EXEC = 0x80001;
     private static final byte[] END = {'e', 'n', 'd', '\n'};
@@ -32,8 +35,10 @@ final class Watchdog implements AutoCloseable {
     }
 
     /**
-     * @param directory that is mounted
-     * @param device the connection; -1 if the next process cannot use it
+     * Starts the watchdog.
+     *
+     * @param directory the mount point
+     * @param device the connection's descriptor, or -1 if the next process cannot use it
      */
     static Watchdog start(String directory, Restart restart, int device) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
@@ -58,7 +63,7 @@ final class Watchdog implements AutoCloseable {
         }
     }
 
-    /** The directory is unmounted, so nothing is to be started. */
+    /** Stops the watchdog without a restart, because the directory was unmounted. */
     @Override
     public void close() {
         try (Arena arena = Arena.ofConfined()) {

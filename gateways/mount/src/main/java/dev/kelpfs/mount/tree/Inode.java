@@ -5,16 +5,16 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file or directory that the kernel knows. There can be millions, so each takes 56 bytes, and about as many for name and attributes.
- * Safe for all threads: names are guarded by the {@link InodeTable}.
+ * A file or directory known to the kernel. There can be millions, so each takes only 56 bytes, plus about as much for
+ * its name and attributes. Thread-safe; names are guarded by the {@link InodeTable}.
  */
 public final class Inode extends Link {
     public static final long ROOT = 1;
-    /** Units of an eighth of a second, so that years fit into 32 bits. */
+    /** Expiry is stored in units of about 1/8 second, so that years fit in 32 bits. */
     private static final int VALIDITY_SHIFT = 27;
 
     final long id;
-    /** How often the kernel got it and has not given it back; guarded by the table, like the next ones. */
+    /** The kernel's lookup count. This and the next two fields are guarded by the table. */
     long lookups;
     int children;
     @Nullable Inode nextById;
@@ -35,28 +35,35 @@ public final class Inode extends Link {
         return id;
     }
 
-    /** As they were last seen. */
+    /** Returns the last known attributes. */
     public FileAttributes attributes() {
         return PackedNode.attributes(packed);
     }
 
-    /** @param untilNanos until when they can be used without asking, by the ticker of the mount */
+    /**
+     * Sets the attributes and their expiry.
+     *
+     * @param untilNanos how long they may be cached, as a deadline on the mount's ticker
+     */
     public void setAttributes(FileAttributes seen, long untilNanos) {
         replaceAttributes(seen);
         expire(untilNanos);
     }
 
-    /** Changes them by what was done here; they can be used as long as before. */
+    /** Updates the attributes after a local change, keeping their expiry. */
     public synchronized void replaceAttributes(FileAttributes changed) {
         replace(PackedNode.of(PackedNode.name(packed), changed, contentStamp()));
     }
 
-    /** An equal array is not kept, because it would be garbage beside old objects, which is seldom collected. */
+    /**
+     * Keeps the existing array if the content is equal. Replacing it would leave garbage in the old generation, which
+     * is rarely collected.
+     */
     private void replace(byte[] changed) {
         if (!Arrays.equals(changed, packed)) packed = changed;
     }
 
-    /** Whether all names of this directory are known here. If so, no other name exists. */
+    /** Returns whether all entries of this directory are cached, in which case no other name exists. */
     public boolean isComplete() {
         return isComplete;
     }
@@ -69,12 +76,12 @@ public final class Inode extends Link {
         return validUntil - (int) (nanos >> VALIDITY_SHIFT) > 0;
     }
 
-    /** From this time on, the next use asks the filer. */
+    /** Sets the time after which the next access queries the filer. */
     public void expire(long nanos) {
         validUntil = (int) (nanos >> VALIDITY_SHIFT);
     }
 
-    /** Identifies the content that the kernel may still have in memory. 0 if nobody knows what it has. */
+    /** Returns the fingerprint of the content that the kernel may have cached, or 0 if unknown. */
     public long contentStamp() {
         return PackedNode.stamp(packed);
     }

@@ -15,10 +15,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All nodes, by id and by name. A node stays as long as the kernel refers to it, or to something below it. Safe for all threads; no call
- * waits for more than a few microseconds.
+ * All nodes, indexed by ID and by name. A node is retained while the kernel references it or one of its descendants.
+ * Thread-safe; no call blocks for more than a few microseconds.
  *
- * <p>Two hash tables are chained through the nodes themselves: a million names must fit beside each other in some hundred megabytes.
+ * <p>Both hash tables are intrusive, chained through the nodes themselves, so that a million names fit in a few hundred
+ * megabytes.
  */
 public final class InodeTable {
     private static final int FIRST_PLACES = 1 << 10;
@@ -26,20 +27,22 @@ public final class InodeTable {
     private final Inode root;
     private @Nullable Inode[] byId = new Inode[FIRST_PLACES];
     private @Nullable Link[] byName = new Link[FIRST_PLACES];
-    /** Files with several names, by inode. */
+    /** Hard-linked files, by inode number. */
     private final Map<Long, Inode> linked = new HashMap<>();
-    /** Their names but for the first one. */
+    /** The additional links of hard-linked files. */
     private final Map<Inode, List<Link.Further>> further = new HashMap<>();
-    /** Files whose name was found to belong to another one, by inode. */
+    /** Files whose name turned out to refer to a different file, by inode number. */
     private final Map<Long, Inode> displaced = new HashMap<>();
     private long lastId;
-    /** Directories that were found, moved or lost since they were recorded. */
+    /** Directories added, moved or dropped since they were last recorded. */
     private final Set<Inode> unrecorded = new HashSet<>();
     private int count;
 
     /**
-     * @param path of the mounted directory at the filer
-     * @param lastId ids up to this one may be known to the kernel from an earlier process
+     * Creates a table.
+     *
+     * @param path the filer path of the mounted directory
+     * @param lastId the highest ID that the kernel may know from a previous process
      */
     public InodeTable(String path, FileAttributes attributes, long lastId) {
         this.lastId = Math.max(Inode.ROOT, lastId);
@@ -56,7 +59,11 @@ public final class InodeTable {
         return count;
     }
 
-    /** @throws StaleNodeException if it is not known any more */
+    /**
+     * Returns the node with an ID.
+     *
+     * @throws StaleNodeException if it is no longer known
+     */
     public synchronized Inode get(long id) {
         Inode node = findId(id);
         if (node == null) throw new StaleNodeException(id);
@@ -70,7 +77,7 @@ public final class InodeTable {
         return null;
     }
 
-    /** A node that the kernel got from an earlier process; nothing if its directory is not known. */
+    /** Adopts a node that the kernel received from a previous process. Returns empty if its parent is unknown. */
     public synchronized Optional<Inode> adopt(KnownNode known) {
         Inode directory = findId(known.parent());
         if (directory == null || findId(known.id()) != null || link(directory, known.name()) != null) return Optional.empty();
@@ -82,13 +89,13 @@ public final class InodeTable {
         return Optional.of(node);
     }
 
-    /** How to find a node again; nothing if it has lost its first name. */
+    /** Returns the record needed to find a node again, or empty if its first link is gone. */
     public synchronized Optional<KnownNode> known(Inode node) {
         return node.parent == null ? Optional.empty()
                 : Optional.of(new KnownNode(node.id, node.parent.id, node.name(), node.attributes()));
     }
 
-    /** Directories that were found, moved or lost since the last call. Those that were lost have no parent. */
+    /** Returns the directories added, moved or dropped since the last call. Dropped ones have no parent. */
     public synchronized List<KnownNode> takeUnrecorded() {
         List<KnownNode> taken = new ArrayList<>(unrecorded.size());
         for (Inode node : unrecorded) {
@@ -99,12 +106,12 @@ public final class InodeTable {
         return taken;
     }
 
-    /** The node of a name, if the kernel knows it. */
+    /** Returns the node for a name, if the kernel knows it. */
     public synchronized Optional<Inode> find(Inode directory, String name) {
         return Optional.ofNullable(link(directory, name)).map(Link::node);
     }
 
-    /** The node at an absolute path, if the kernel knows it and all directories above. */
+    /** Returns the node at an absolute path, if the kernel knows it and all of its ancestors. */
     public synchronized Optional<Inode> find(String path) {
         String top = root.name();
         if (!path.startsWith(top) || (path.length() > top.length() && path.charAt(top.length()) != '/')) return Optional.empty();
@@ -118,12 +125,15 @@ public final class InodeTable {
         return Optional.of(node);
     }
 
-    /** A file with several names, whichever of them the kernel knows. */
+    /** Returns a hard-linked file by inode number, whichever of its names the kernel knows. */
     public synchronized Optional<Inode> findLinked(long inode) {
         return Optional.ofNullable(linked.get(inode));
     }
 
-    /** The node of a name that the kernel gets now: it counts one look-up. Another file that had the name before loses it. */
+    /**
+     * Returns the node for a name that is being sent to the kernel, and increments its lookup count. Displaces any
+     * other file that had the name.
+     */
     public synchronized Inode look(Inode directory, String name, FileAttributes seen) {
         Inode node = place(directory, name, seen);
         node.lookups++;
@@ -152,18 +162,18 @@ public final class InodeTable {
         return made;
     }
 
-    /** A file gets a further name, so that its node must be found by its inode from now on. */
+    /** Indexes a file by inode number because it is about to be hard-linked. */
     public synchronized void willBeLinked(Inode file) {
         linked.put(file.attributes().inode(), file);
     }
 
-    /** A name was deleted. */
+    /** Removes a deleted name. */
     public synchronized void remove(Inode directory, String name) {
         Link link = link(directory, name);
         if (link != null) displace(link);
     }
 
-    /** A name was moved over another one, or to a free place. */
+    /** Applies a rename, replacing the target if it exists. */
     public synchronized void move(Inode from, String name, Inode to, String newName) {
         Link link = link(from, name);
         remove(to, newName);
@@ -176,27 +186,32 @@ public final class InodeTable {
         if (former != null) release(former);
     }
 
-    /** The same if others have done it: late news must not take a name from another file. @param inode of the file */
+    /**
+     * Like {@link #remove}, but for a remote change, where a late event must not unlink a different file.
+     *
+     * @param inode the inode number of the deleted file
+     */
     public synchronized void removeFile(Inode directory, String name, long inode) {
         if (has(directory, name, inode)) displace(requireNonNull(link(directory, name)));
     }
 
-    /** Whether a file has lost its name to another one, and is still in use. */
+    /** Returns whether a file has been displaced by another one and is still in use. */
     public synchronized boolean isDisplaced(long inode) {
         return displaced.containsKey(inode);
     }
 
-    /** Whether others may have moved a file that is known here. */
+    /** Returns whether a remote rename may affect a locally known file. */
     public synchronized boolean mayMove(Inode from, String name, long inode) {
         return has(from, name, inode) || displaced.containsKey(inode);
     }
 
-    /** A file was moved by others. Its node goes with it. */
+    /** Applies a remote rename, keeping the file's node. */
     public synchronized void moveFile(Inode from, String name, Inode to, String newName, long inode) {
         Link found = has(to, newName, inode) ? link(to, newName) : null;
         Inode left = displaced.remove(inode);
         if (has(from, name, inode)) {
-            // The kernel has found it at its new place, and got another node. That keeps its path, but is not found by it any more.
+            // The kernel already looked up the new name and got a second node. That node keeps its path but can no
+            // longer be found by it.
             if (found != null && found.node() != requireNonNull(link(from, name)).node()) detachFromName(found);
             move(from, name, to, newName);
         } else if (left != null && left.parent == null) {
@@ -208,7 +223,7 @@ public final class InodeTable {
         }
     }
 
-    /** Takes a name from a file. Others may have moved that: the news will say where it is. */
+    /** Unlinks a file but remembers it, in case another client renamed it and the event is still to come. */
     private void displace(Link link) {
         if (link instanceof Inode node && !node.attributes().isDirectory()) displaced.put(node.attributes().inode(), node);
         detach(link);
@@ -219,7 +234,7 @@ public final class InodeTable {
         return link != null && link.node().attributes().inode() == inode;
     }
 
-    /** Two names change places. */
+    /** Exchanges two names. */
     public synchronized void exchange(Inode from, String name, Inode to, String newName) {
         Link one = link(from, name);
         Link other = link(to, newName);
@@ -239,7 +254,7 @@ public final class InodeTable {
         }
     }
 
-    /** Absolute path at the filer; empty if the file has no name any more. */
+    /** Returns the absolute filer path, or empty if the file is unlinked. */
     public synchronized Optional<String> path(Inode node) {
         Link link = node;
         if (link.parent == null && node != root) {
@@ -256,17 +271,17 @@ public final class InodeTable {
         return Optional.of(path.isEmpty() ? "/" : path.toString());
     }
 
-    /** Keeps a node though the kernel may give it back, until {@link #forget} is called once more for it. */
+    /** Pins a node, even if the kernel forgets it, until a matching call to {@link #forget}. */
     public synchronized void hold(Inode node) {
         node.lookups++;
     }
 
-    /** Whether the kernel has given back all look-ups of a node that was held once. */
+    /** Returns whether the kernel has forgotten all lookups of a node that was pinned once. */
     public synchronized boolean isOnlyHeld(Inode node) {
         return node.lookups <= 1;
     }
 
-    /** The kernel gives back look-ups. */
+    /** Decrements a node's lookup count. */
     public synchronized void forget(long id, long lookups) {
         Inode node = findId(id);
         if (node == null) return;
@@ -312,7 +327,7 @@ public final class InodeTable {
         if (link instanceof Inode node && node.attributes().isDirectory()) unrecorded.add(node);
     }
 
-    /** Takes a name from its file. */
+    /** Unlinks a name from its file. */
     private void detach(Link link) {
         Inode directory = requireNonNull(link.parent);
         detachFromName(link);
@@ -380,7 +395,11 @@ public final class InodeTable {
         return place(requireNonNull(link.parent), link.packed, link.packed[0]);
     }
 
-    /** @param start where the name begins, which reaches to the end */
+    /**
+     * Returns the hash bucket for a name.
+     *
+     * @param start the offset of the name, which extends to the end of the array
+     */
     private int place(Inode directory, byte[] name, int start) {
         int hash = Long.hashCode(directory.id * 0x9E3779B97F4A7C15L);
         for (int i = start; i < name.length; i++) hash = hash * 31 + name[i];

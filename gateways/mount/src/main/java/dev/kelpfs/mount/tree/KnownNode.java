@@ -4,10 +4,10 @@ import dev.kelpfs.mount.kernel.FileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a later process has to know of a node that the kernel refers to.
+ * The information that a successor process needs about a node the kernel references.
  *
- * @param parent id of its directory; 0 if the node is lost
- * @param attributes of which only inode, mode and owner count
+ * @param parent the parent directory's ID; 0 if the node was dropped
+ * @param attributes only the inode number, mode and owner are significant
  */
 public record KnownNode(long id, long parent, String name, FileAttributes attributes) {
     static KnownNode lost(long id) {

@@ -2,13 +2,18 @@ package dev.kelpfs.mount.tree;
 
 import org.jspecify.annotations.Nullable;
 
-/** A name in a directory. The first name of a file is part of its {@link Inode}. Guarded by the {@link InodeTable}. */
+/**
+ * A directory entry. A file's first link is embedded in its {@link Inode}. Access is guarded by the {@link InodeTable}.
+ */
 abstract sealed class Link permits Inode, Link.Further {
-    /** Null if the file has lost this name. */
+    /** The parent directory, or null if this link has been removed. */
     @Nullable Inode parent;
-    /** The next one in the same place of the table. */
+    /** The next link in the same hash bucket. */
     @Nullable Link nextByName;
-    /** Ends with the name, see {@link PackedNode}. Never changed, but replaced while the monitor is held. */
+    /**
+     * Packed data that ends with the name; see {@link PackedNode}. Never mutated, only replaced while holding the
+     * monitor.
+     */
     volatile byte[] packed;
 
     Link(@Nullable Inode parent, byte[] packed) {
@@ -26,7 +31,7 @@ abstract sealed class Link permits Inode, Link.Further {
         packed = PackedNode.renamed(packed, name);
     }
 
-    /** Another name of a file with several. */
+    /** An additional hard link to a file. */
     static final class Further extends Link {
         private final Inode node;
 

@@ -16,20 +16,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Directories and open files that the kernel refers to, so that another process can go on when this one is killed. It need not survive the
- * machine, so nothing is synced. A later record of a node replaces the earlier one. Each has, big-endian:
+ * A log of the directories and open files that the kernel references, so that another process can take over if this one
+ * is killed. It need not survive a reboot, so it is never synced. A later record for a node supersedes earlier ones.
+ * Record layout, big-endian:
  *
  * <pre>
- * 0 length of the name u32 | 4 id u64 | 12 id of the directory u64, 0 if the node is lost | 20 inode u64 | 28 mode u32 | 32 uid u32
+ * 0 name length u32 | 4 id u64 | 12 parent id u64, 0 if the node was dropped | 20 inode u64 | 28 mode u32 | 32 uid u32
  * | 36 gid u32 | 40 name
  * </pre>
- *
- * Safe for all threads.
+ * Thread-safe.
  */
 public final class NodeLog implements AutoCloseable {
     private static final int HEADER_BYTES = 40;
     private static final int MOST_NAME_BYTES = 1 << 10;
-    /** A log that has become longer begins anew, and what was in it is looked up by path if the process is killed. */
+    /** Size at which the log is reset. If the process is then killed, the discarded nodes are looked up by path. */
     private static final long MOST_BYTES = 256 << 20;
 
     private final DiskFile file;
@@ -39,7 +39,7 @@ public final class NodeLog implements AutoCloseable {
         this.file = file;
     }
 
-    /** Reads what an earlier process has left. A last record that was not written whole does not count. */
+    /** Reads the log of a previous process, ignoring a torn last record. */
     public static List<KnownNode> read(Disk disk, Path path) throws IOException {
         if (!disk.exists(path)) return List.of();
         ByteBuffer content;
@@ -64,7 +64,7 @@ public final class NodeLog implements AutoCloseable {
         return new ArrayList<>(known.values());
     }
 
-    /** Begins a new log. */
+    /** Starts a new log. */
     public static NodeLog create(Disk disk, Path path) throws IOException {
         disk.createPrivateDirectory(requireNonNull(path.getParent()));
         disk.delete(path);
@@ -89,12 +89,12 @@ public final class NodeLog implements AutoCloseable {
         end += records.size();
     }
 
-    /** Has been written when it returns, so that no later process takes the node for what it is not any more. */
+    /** Removes a node synchronously, so that a successor process never sees a stale record. */
     public synchronized void remove(long id) throws IOException {
         try {
             add(List.of(KnownNode.lost(id)));
         } catch (IOException full) {
-            // Programs can go on writing to the mount. A full disk still lets files become shorter.
+            // Reset the log so that writes to the mount can continue. Truncation works even on a full disk.
             file.truncate(0);
             end = 0;
         }

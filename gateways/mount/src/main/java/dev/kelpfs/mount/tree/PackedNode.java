@@ -7,16 +7,16 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Name and attributes of a node in one array, as objects for them would take twice the memory. The first byte says where the name begins,
- * which reaches to the end. The attributes before it, with numbers of seven bits in a byte, the lowest first:
+ * Packs a node's name and attributes into one array, since objects would take twice the memory. The first byte is the
+ * offset of the name, which extends to the end. The attributes come before it, mostly as little-endian base-128
+ * varints:
  *
  * <pre>
- * 1 inode u64 | 9 time of the last modification i64 | mode, whether it is plain | links | uid | gid | size
- * | blocks less than the size needs | device | time of the last change after the modification | of the last access after that
- * | stamp of the content
+ * 1 inode u64 | 9 mtime i64 | mode and plain flag | links | uid | gid | size
+ * | blocks implied by the size minus actual blocks | device | ctime minus mtime | atime minus ctime
+ * | content fingerprint
  * </pre>
- *
- * Pure.
+ * Stateless.
  */
 final class PackedNode {
     private static final int MOST_BYTES_BEFORE_NAME = 100;
@@ -25,7 +25,7 @@ final class PackedNode {
 
     private PackedNode() {}
 
-    /** A name without attributes. */
+    /** Packs a name without attributes. */
     static byte[] of(byte[] name) {
         byte[] packed = new byte[1 + name.length];
         packed[0] = 1;
@@ -69,7 +69,7 @@ final class PackedNode {
 
     static long stamp(byte[] packed) {
         int start = packed[0] - 1;
-        // The last byte of a number is the only one without the highest bit.
+        // Only the last byte of a varint has its high bit clear.
         while (packed[start - 1] < 0) start--;
         return get(ByteBuffer.wrap(packed, start, packed.length - start));
     }

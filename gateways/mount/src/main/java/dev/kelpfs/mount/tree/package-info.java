@@ -1,6 +1,6 @@
 /**
- * The files and directories that the kernel knows: their ids, names and cached attributes. Start at
- * {@link dev.kelpfs.mount.tree.InodeTable}. Nothing here asks a server.
+ * The files and directories known to the kernel: their IDs, names and cached attributes. Start at
+ * {@link dev.kelpfs.mount.tree.InodeTable}. Nothing in this package contacts a server.
  */
 @NullMarked
 package dev.kelpfs.mount.tree;

@@ -15,7 +15,7 @@ class DirtySegmentsTest {
     private static final int CHUNK = 64;
     private static final int FILE = 1000;
 
-    /** What was taken out and what is left make the same file as an array does. */
+    /** The removed and remaining segments together must match an array model of the file. */
     @Test
     void randomWritesAndCutsAreLikeThoseOfAnArray() {
         SplittableRandom random = Seed.announced("DirtySegmentsTest").random();

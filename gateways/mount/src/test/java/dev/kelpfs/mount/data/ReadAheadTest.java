@@ -20,14 +20,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** A file whose every 8 bytes tell its version and their place. */
+/** Tests read-ahead on a file in which every 8-byte word encodes the file version and its own offset. */
 class ReadAheadTest {
     private static final int READERS = 6;
     private static final int READS = 20;
     private static final int CHUNKS = 12;
     private static final int CHUNK_BYTES = 3 << 19;
     private static final int MOST_BYTES = 1 << 20;
-    /** Fewer than the readers want. */
+    /** Fewer blocks than the readers need. */
     private static final int BLOCKS = 6;
 
     private static Entry version(int number, int chunks) {
@@ -50,7 +50,10 @@ class ReadAheadTest {
         }
     }
 
-    /** What a program is given stays as it is until it was sent, whatever others read, and while the file is replaced, cut and closed. */
+    /**
+     * Data given to a reader stays unchanged until it has been sent, despite concurrent reads and while the file is
+     * replaced, truncated or closed.
+     */
     @Test
     void noReaderSeesABlockThatIsUsedAgain() throws Exception {
         SplittableRandom random = Seed.announced("ReadAheadTest").random();
@@ -92,7 +95,10 @@ class ReadAheadTest {
         assertThat(memory.used()).isZero();
     }
 
-    /** If a block was released twice, its memory would be used again while the kernel takes it for somebody else. */
+    /**
+     * If a block were released twice, its memory could be reused while the kernel is still copying it for another
+     * reader.
+     */
     @Test
     void anAnswerThatIsFullReleasesABlockOnce() {
         BlockMemory memory = new BlockMemory(BLOCKS);

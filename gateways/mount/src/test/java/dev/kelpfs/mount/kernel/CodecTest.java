@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** The bytes of {@code linux/fuse.h} on a little-endian machine, as the kernel 6.18 sends and takes them. */
+/** Tests the wire format of {@code linux/fuse.h} on a little-endian machine, as used by kernel 6.18. */
 class CodecTest {
     private static final String HEADER = "00000000" + "01000000" + "0700000000000000" + "0200000000000000" + "e8030000" + "64000000"
             + "39050000" + "00000000";
@@ -38,7 +38,10 @@ class CodecTest {
         assertThat(look.endOfText(0)).isEqualTo(8);
     }
 
-    /** See {@code FUSE_ATOMIC_O_TRUNC}. A running program that is opened with O_TRUNC would lose its code before that is refused. */
+    /**
+     * See {@code FUSE_ATOMIC_O_TRUNC}. With that flag, opening a running executable with O_TRUNC would truncate it
+     * before the open is rejected.
+     */
     @Test
     void theKernelCutsFilesAfterItHasOpenedThem() {
         ByteBuffer message = ByteBuffer.allocate(128);
@@ -57,7 +60,7 @@ class CodecTest {
 
     @Test
     void onlyTheAttributesThatAreNamedChange() {
-        // Mode, size and the time of modification, which is now.
+        // Set the mode, the size and the modification time (to now).
         String which = "09010000" + "00000000" + "0000000000000000" + "0a00000000000000" + "00".repeat(8);
         String times = "00".repeat(24) + "00".repeat(12);
         String owner = "00000000" + "01000000" + "02000000" + "00000000";
@@ -101,7 +104,7 @@ class CodecTest {
                 "8877665544332211" + "0300000000000000" + "02000000" + "08000000" + "6162" + "000000000000");
     }
 
-    /** The kernel takes the header and all parts as one message. */
+    /** The kernel receives the header and all parts as one message. */
     @Test
     void bytesOfOthersCountForTheMessageAndAreReleasedOnce() {
         ByteBuffer message = ByteBuffer.allocate(24);

@@ -70,7 +70,7 @@ class InodeTableTest {
         assertThat(nodes.size()).isEqualTo(1);
     }
 
-    /** A program that has the file open goes on writing to it. */
+    /** A process that has the file open keeps writing to it. */
     @Test
     void aFileThatOthersMoveKeepsItsNodeInWhateverOrderThatIsHeardOf() {
         Inode open = look(nodes.root(), "a", 1, FILE);

@@ -34,9 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects the requests of buckets that have an access log, and writes them as objects. The first come after seconds, so that people see
- * whether it works; a bucket that is always in use gets one every five minutes. Records wait in memory, so a gateway that is killed loses
- * them. S3 does not promise more. Safe for all threads.
+ * Collects the requests to buckets that have access logging enabled and writes them as log objects. The first object
+ * appears within seconds, so that users can verify their setup; a continuously used bucket gets one every five minutes.
+ * Records are buffered in memory and lost if the gateway is killed; S3 is also best effort here. Thread-safe.
  */
 public final class AccessLogs implements Monitor.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AccessLogs.class);
@@ -44,18 +44,18 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
     private static final int MOST_OF_OBJECT = 4 << 20;
     private static final long LEAST_NANOS = Duration.ofSeconds(3).toNanos();
     private static final long MOST_NANOS = Duration.ofMinutes(5).toNanos();
-    /** Records wait for this part of the time for which their bucket has been in use. */
+    /** Records are buffered for the time their bucket has been in use, divided by this value. */
     private static final int PART = 10;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
     private final LogDelivery delivery;
     private final InstantSource clock;
     private final Ticker ticker;
-    /** Requests of buckets with a log whose response is not complete. */
+    /** Logged requests whose response is not complete yet. */
     private final Map<Request, AccessRecord> running = new ConcurrentHashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed;
-    /** Guarded by the lock, like all below. */
+    /** So are the mutable fields below. */
     @GuardedBy("lock")
     private final Map<LogSource, Batch> batches = new HashMap<>();
     private final Thread thread = Thread.ofVirtual().name("kelp-s3-access-logs").unstarted(this::run);
@@ -66,7 +66,7 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
     @GuardedBy("lock")
     private boolean isClosed;
 
-    /** What waits to be written, with times of the ticker. */
+    /** Buffered records for one log source. Times come from the ticker. */
     private static final class Batch {
         private final StringBuilder lines = new StringBuilder();
         private long inUseSince;
@@ -98,17 +98,21 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
         if (bucket.isEmpty() || !bucket.get().containsExtended(LoggingHandlers.ATTRIBUTE)) return;
         Request request = exchange.request();
         running.put(request, AccessRecord.of(exchange, bucket.get(), outcome, nanos));
-        // The end of a request whose client has left may be over already.
+        // If the client has disconnected, the completion callback may already have run.
         if (request.isAbandoned()) completed(request, nanos);
     }
 
-    /** Notes the response to a request, just before it is sent. */
+    /** Records the response to a request just before it is sent. */
     public void responding(Request request, Response response) {
         if (running.isEmpty()) return;
         running.computeIfPresent(request, (unchanged, record) -> record.with(response));
     }
 
-    /** Adds a request to its log, after its response was sent. @param nanos since the request came */
+    /**
+     * Adds a request to its log after the response has been sent.
+     *
+     * @param nanos the time since the request arrived
+     */
     public void completed(Request request, long nanos) {
         if (running.isEmpty()) return;
         AccessRecord record = running.remove(request);
@@ -154,7 +158,7 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
         }
     }
 
-    /** Waits until records are due, and takes them. Empty if the gateway ends and nothing is left. */
+    /** Waits for the next due batch and removes it. Returns empty once the gateway is closed and nothing is left. */
     private Optional<Due> next() throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -198,7 +202,7 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
         }
     }
 
-    /** Writes what waits, and ends. */
+    /** Flushes buffered records and stops. */
     @Override
     public void close() {
         lock.lock();

@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/** Writes log objects, if the bucket that gets them allows it. Safe for all threads. */
+/** Writes log objects to target buckets that permit it. Thread-safe. */
 final class LogDelivery {
-    /** The caller, in the policies of buckets. */
+    /** The service principal, as it appears in bucket policies. */
     private static final String SERVICE = "logging.s3.amazonaws.com";
 
     private final ObjectTree objects;
@@ -47,12 +47,13 @@ final class LogDelivery {
     }
 
     /**
-     * Finds the bucket for log objects.
+     * Returns the target bucket for log objects.
      *
-     * @param key of such an object
-     * @param source name of the bucket whose requests it has
-     * @param owner of that bucket
-     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidTargetBucketForLogging if it is missing, another's, or does not allow it
+     * @param key the key of a log object
+     * @param source the name of the bucket being logged
+     * @param owner the owner of the source bucket
+     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidTargetBucketForLogging if the target is missing, has a
+     *     different owner or does not allow log delivery
      */
     static Entry require(ObjectTree objects, String target, String key, String source, String owner) throws IOException {
         Entry bucket = objects.findBucket(target).filter(found -> ObjectAttributes.owner(found).equals(owner))
@@ -76,7 +77,11 @@ final class LogDelivery {
         };
     }
 
-    /** Writes one object with these lines. @throws dev.kelpfs.s3.protocol.S3Exception if its bucket refuses it */
+    /**
+     * Writes the lines as one log object.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception if the target bucket rejects it
+     */
     void write(LogSource source, byte[] lines) throws IOException {
         LogTarget target = LogTarget.parse(source.target().toByteArray()).orElseThrow(S3Error.MALFORMED_XML::failure);
         byte[] unique = new byte[Long.BYTES];

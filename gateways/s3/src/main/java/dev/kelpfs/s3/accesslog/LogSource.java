@@ -4,12 +4,12 @@ import com.google.protobuf.ByteString;
 import java.time.LocalDate;
 
 /**
- * What the requests in a log object have in common.
+ * The properties shared by all requests in a log object.
  *
- * @param bucket that was asked
- * @param owner id of the account that owns it
- * @param region of the bucket
- * @param target the document of {@link LogTarget}
- * @param day on which they came (UTC)
+ * @param bucket the bucket that was accessed
+ * @param owner the ID of the account that owns the bucket
+ * @param region the bucket's region
+ * @param target the {@link LogTarget} document
+ * @param day the UTC date of the requests
  */
 record LogSource(String bucket, String owner, String region, ByteString target, LocalDate day) {}

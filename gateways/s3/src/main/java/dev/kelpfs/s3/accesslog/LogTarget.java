@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Where the access log of a bucket goes: the document {@code BucketLoggingStatus}. Immutable.
+ * The destination of a bucket's access log, as given by the {@code BucketLoggingStatus} document. Immutable.
  *
- * @param bucket that gets the log objects
- * @param prefix of their keys
- * @param names how their keys go on
+ * @param bucket the bucket that receives the log objects
+ * @param prefix the key prefix of the log objects
+ * @param keyFormat the format of the rest of the key
  */
 record LogTarget(String bucket, String prefix, Names names) {
-    /** The name of the document. */
+    /** The document's root element. */
     static final String ROOT = "BucketLoggingStatus";
-    /** All identities are of one account of AWS. */
+    /** The single AWS account ID used for all identities. */
     static final String ACCOUNT = "000000000000";
 
     private static final Set<String> KNOWN = Set.of("TargetBucket", "TargetPrefix", "TargetObjectKeyFormat");
@@ -28,22 +28,22 @@ record LogTarget(String bucket, String prefix, Names names) {
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("uuuu-MM-dd-00-00-00-").withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter SECOND = DateTimeFormatter.ofPattern("uuuu-MM-dd-HH-mm-ss-").withZone(ZoneOffset.UTC);
 
-    /** How keys go on after the prefix. */
+    /** The format of a log object's key after the prefix. */
     enum Names {
-        /** As {@link #SIMPLE}, which nobody asked for. */
+        /** No format was specified; behaves like {@link #SIMPLE}. */
         USUAL,
-        /** With the time at which the object was written. */
+        /** The time at which the object was written. */
         SIMPLE,
-        /** In folders for account, region, bucket and day; the day is that of the requests. */
+        /** Partitioned by account, region, bucket and the date of the requests. */
         BY_EVENT,
-        /** In the same folders; the day is that on which the object was written. */
+        /** Partitioned like {@link #BY_EVENT}, but by the date on which the object was written. */
         BY_DELIVERY
     }
 
     /**
-     * Reads the document; empty if it turns the log off.
+     * Parses the document. Returns empty if it disables logging.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception if it is not valid, or asks for what is not built
+     * @throws dev.kelpfs.s3.protocol.S3Exception if it is invalid or uses an unsupported feature
      */
     static Optional<LogTarget> parse(byte[] document) {
         XmlElement status = XmlElement.parse(document, ROOT);
@@ -75,7 +75,7 @@ record LogTarget(String bucket, String prefix, Names names) {
         };
     }
 
-    /** Writes the document. */
+    /** Serializes this target as an XML document. */
     String document() {
         XmlWriter xml = XmlWriter.document(ROOT).open("LoggingEnabled").text("TargetBucket", bucket).text("TargetPrefix", prefix);
         if (names != Names.USUAL) xml.open(FORMAT);
@@ -89,11 +89,11 @@ record LogTarget(String bucket, String prefix, Names names) {
     }
 
     /**
-     * The key of a log object.
+     * Returns the key for a log object.
      *
-     * @param source whose requests it has
-     * @param now time at which it is written
-     * @param unique tells it from others of the same second
+     * @param source the source of the logged requests
+     * @param now the time at which the object is written
+     * @param unique a suffix that distinguishes objects written in the same second
      */
     String key(LogSource source, Instant now, String unique) {
         Instant day = source.day().atStartOfDay().toInstant(ZoneOffset.UTC);

@@ -12,9 +12,9 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Whether buckets have an access log, and where it goes. Safe for all threads. */
+/** Handlers that get and set a bucket's access logging configuration. Thread-safe. */
 public final class LoggingHandlers {
-    /** The extended attribute with the document of {@link LogTarget}; missing without a log. */
+    /** The extended attribute that holds the {@link LogTarget} document; absent if logging is disabled. */
     static final String ATTRIBUTE = "s3-bucket-logging-configuration-xml";
 
     private final ObjectTree objects;

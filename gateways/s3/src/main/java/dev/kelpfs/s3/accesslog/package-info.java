@@ -1,8 +1,8 @@
 /**
- * The access logs of buckets: each is a bucket's requests as text, kept as objects of another bucket. Start at
+ * Bucket access logging: a bucket's requests are written as text objects to another bucket. Start at
  * {@link dev.kelpfs.s3.accesslog.AccessLogs}.
  *
- * <p>Source: docs/protocol/s3.md, Access logs of buckets.
+ * <p>Source: docs/protocol/s3.md, Bucket access logs.
  */
 @NullMarked
 package dev.kelpfs.s3.accesslog;

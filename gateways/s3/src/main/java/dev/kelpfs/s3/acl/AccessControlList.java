@@ -12,9 +12,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The grants of a bucket or object. Immutable.
+ * The ACL of a bucket or object. Immutable.
  *
- * @param owner id of the owner's account
+ * @param owner the owner's account ID
  */
 public record AccessControlList(String owner, List<AclGrant> grants) {
     /** The extended attribute that holds the grants as JSON. */
@@ -24,12 +24,12 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
         grants = List.copyOf(grants);
     }
 
-    /** Full control for the owner, and nothing for others. */
+    /** Returns an ACL that grants full control to the owner and nothing to anyone else. */
     public static AccessControlList ofOwner(String owner) {
         return new AccessControlList(owner, List.of(new AclGrant(owner, AclPermission.FULL_CONTROL)));
     }
 
-    /** Reads the attribute; the owner alone if it is empty. Unknown grants are ignored. */
+    /** Parses the attribute, ignoring unknown grants. An empty attribute yields an owner-only ACL. */
     public static AccessControlList parse(String owner, ByteString attribute) {
         if (attribute.isEmpty()) return ofOwner(owner);
         ListValue.Builder list = ListValue.newBuilder();
@@ -54,18 +54,18 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
         return fields.getFieldsOrDefault(name, Value.getDefaultInstance());
     }
 
-    /** Whether a grant is for everybody, or everybody with a key. */
+    /** Returns whether any grant is for all users or all authenticated users. */
     public boolean isPublic() {
         return grants.stream().anyMatch(AclGrant::isPublic);
     }
 
-    /** Whether a grant lets the service write that keeps the access logs of buckets. */
+    /** Returns whether the log delivery group has write permission. */
     public boolean allowsLogDelivery() {
         return grants.stream()
                 .anyMatch(grant -> grant.grantee().equals(AclGrant.LOG_DELIVERY) && grant.permission().includes(AclPermission.WRITE));
     }
 
-    /** The value of the attribute. */
+    /** Returns the ACL as an attribute value. */
     public ByteString toAttribute() {
         ListValue.Builder list = ListValue.newBuilder();
         for (AclGrant grant : grants) {
@@ -88,9 +88,10 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
     }
 
     /**
-     * Whether a grant allows this. Grants to the owner are ignored, because the permissions of the owner follow from its identity.
+     * Returns whether a grant gives the caller a permission. Grants to the owner are ignored, because the owner's
+     * permissions come from its identity.
      *
-     * @param isAnonymous whether the request has no signature
+     * @param isAnonymous whether the request is unsigned
      */
     public boolean allows(AclPermission asked, Account caller, boolean isAnonymous) {
         return grants.stream().anyMatch(grant ->

@@ -3,9 +3,9 @@ package dev.kelpfs.s3.acl;
 import dev.kelpfs.identity.Identity.Account;
 
 /**
- * One grant of a list.
+ * One grant in an ACL.
  *
- * @param grantee id of an account, or the URI of a group
+ * @param grantee an account ID or a group URI
  */
 public record AclGrant(String grantee, AclPermission permission) {
     static final String ALL_USERS = "http://acs.amazonaws.com/groups/global/AllUsers";
@@ -16,12 +16,16 @@ public record AclGrant(String grantee, AclPermission permission) {
         return grantee.startsWith("http://");
     }
 
-    /** Whether it is for everybody, or everybody with a key. */
+    /** Returns whether the grantee is all users or all authenticated users. */
     boolean isPublic() {
         return grantee.equals(ALL_USERS) || grantee.equals(AUTHENTICATED_USERS);
     }
 
-    /** @param isAnonymous whether the request has no signature */
+    /**
+     * Returns whether this grant applies to the caller.
+     *
+     * @param isAnonymous whether the request is unsigned
+     */
     boolean isFor(Account caller, boolean isAnonymous) {
         if (grantee.equals(ALL_USERS)) return true;
         return !isAnonymous && (grantee.equals(AUTHENTICATED_USERS) || grantee.equals(caller.id()));

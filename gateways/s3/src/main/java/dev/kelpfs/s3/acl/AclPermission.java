@@ -1,6 +1,6 @@
 package dev.kelpfs.s3.acl;
 
-/** What a grant allows, by its name in S3. */
+/** The permission in a grant, named as in S3. */
 public enum AclPermission {
     FULL_CONTROL,
     READ,

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Reads access control lists from requests, and writes them for responses. Grantees must be accounts of known identities. */
+/** Parses ACLs from requests and serializes them for responses. Grantees must be accounts of known identities. */
 public final class AclRequests {
     private static final int MAX_GRANTS = 100;
     private static final String INSTANCE = "xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\" xsi:type=\"%s\"";
@@ -38,11 +38,12 @@ public final class AclRequests {
     }
 
     /**
-     * The list that the headers of a request ask for: {@code x-amz-acl}, or {@code x-amz-grant-...}. Empty if there are none.
+     * Returns the ACL specified by the {@code x-amz-acl} or {@code x-amz-grant-...} headers, or empty if there are
+     * none.
      *
-     * @param owner id of the account that will own the object or bucket
-     * @param bucketOwner id of the account that owns the bucket
-     * @throws dev.kelpfs.s3.protocol.S3Exception if a name or grantee is unknown
+     * @param owner the ID of the account that will own the object or bucket
+     * @param bucketOwner the ID of the account that owns the bucket
+     * @throws dev.kelpfs.s3.protocol.S3Exception if a canned ACL or grantee is unknown
      */
     public Optional<AccessControlList> ofHeaders(HttpHeaders headers, String owner, String bucketOwner) {
         String canned = headers.get("x-amz-acl");
@@ -85,7 +86,7 @@ public final class AclRequests {
         if (!owner.equals(bucketOwner)) grants.add(new AclGrant(bucketOwner, permission));
     }
 
-    /** Reads {@code id="..."}, {@code uri="..."} or {@code emailAddress="..."}. */
+    /** Parses {@code id="..."}, {@code uri="..."} or {@code emailAddress="..."}. */
     private String grantee(String text) {
         int equals = text.indexOf('=');
         String value = text.substring(equals + 1).replace("\"", "").strip();
@@ -111,7 +112,11 @@ public final class AclRequests {
         throw S3Error.INVALID_ARGUMENT.failure("Invalid group uri: " + uri);
     }
 
-    /** Reads the XML document {@code AccessControlPolicy}. @param owner must not be changed by it */
+    /**
+     * Parses an {@code AccessControlPolicy} XML document.
+     *
+     * @param owner the current owner, which the document must not change
+     */
     public AccessControlList ofDocument(byte[] document, String owner) {
         XmlElement policy = XmlElement.parse(document, "AccessControlPolicy");
         String named = policy.child("Owner").map(each -> each.text("ID")).orElse("");
@@ -130,7 +135,7 @@ public final class AclRequests {
         return new AccessControlList(owner, grants);
     }
 
-    /** Writes the XML document {@code AccessControlPolicy}. */
+    /** Returns an ACL as an {@code AccessControlPolicy} XML document. */
     public XmlWriter document(AccessControlList list) {
         XmlWriter xml = XmlWriter.document("AccessControlPolicy");
         xml.open("Owner").text("ID", list.owner()).text("DisplayName", displayName(list.owner())).close();
@@ -148,7 +153,11 @@ public final class AclRequests {
         return xml.close();
     }
 
-    /** Writes an account with its name; the name is the id if no identity belongs to it. @param element such as {@code Owner} */
+    /**
+     * Writes an account's ID and display name. The name falls back to the ID if no identity belongs to the account.
+     *
+     * @param element the element name, such as {@code Owner}
+     */
     public void describe(XmlWriter xml, String element, String account) {
         String id = account.isEmpty() ? "anonymous" : account;
         xml.open(element).text("ID", id).text("DisplayName", displayName(id)).close();

@@ -7,33 +7,46 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the settings of a bucket say about the access control lists in it. Immutable.
+ * The bucket settings that govern the ACLs in a bucket. Immutable.
  *
- * @param bucketOwner id of the account that owns the bucket
+ * @param bucketOwner the ID of the account that owns the bucket
  */
 public record AclRules(ObjectOwnership ownership, PublicAccessBlock block, String bucketOwner) {
-    /** @param bucket extended attributes of its entry */
+    /**
+     * Reads the rules of a bucket.
+     *
+     * @param bucket the extended attributes of the bucket's entry
+     */
     public static AclRules of(Map<String, ByteString> bucket, String bucketOwner) {
         return new AclRules(
                 ObjectOwnership.stored(bucket).orElse(ObjectOwnership.OBJECT_WRITER), PublicAccessBlock.stored(bucket), bucketOwner);
     }
 
     /**
-     * Checks an ownership for a bucket with a list.
+     * Checks that an ownership setting is compatible with the bucket's ACL.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidBucketAclWithObjectOwnership if the list would lose its effect
+     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidBucketAclWithObjectOwnership if the ACL would no longer have
+     *     any effect
      */
     public static void requireOwnership(ObjectOwnership wanted, AccessControlList list) {
         boolean isOwnersAlone = list.grants().equals(AccessControlList.ofOwner(list.owner()).grants());
         if (wanted == ObjectOwnership.BUCKET_OWNER_ENFORCED && !isOwnersAlone) throw S3Error.INVALID_ACL_WITH_OWNERSHIP.failure();
     }
 
-    /** The account that owns a new object. @param canned value of the header {@code x-amz-acl}; empty if it is missing */
+    /**
+     * Returns the account that will own a new object.
+     *
+     * @param canned the value of the {@code x-amz-acl} header; empty if absent
+     */
     public String ownerOf(String uploader, String canned) {
         return ownership.ownerOf(uploader, bucketOwner, canned);
     }
 
-    /** Checks a new list. @throws dev.kelpfs.s3.protocol.S3Exception AccessControlListNotSupported, AccessDenied */
+    /**
+     * Validates a new ACL.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception AccessControlListNotSupported or AccessDenied
+     */
     public AccessControlList require(AccessControlList list) {
         boolean isOwnersAlone = list.grants().equals(AccessControlList.ofOwner(bucketOwner).grants());
         if (ownership == ObjectOwnership.BUCKET_OWNER_ENFORCED && !isOwnersAlone) throw S3Error.ACL_NOT_SUPPORTED.failure();
@@ -43,12 +56,12 @@ public record AclRules(ObjectOwnership ownership, PublicAccessBlock block, Strin
         return list;
     }
 
-    /** A stored list as it is shown. */
+    /** Returns a stored ACL as it is reported to clients. */
     public AccessControlList shown(AccessControlList list) {
         return ownership == ObjectOwnership.BUCKET_OWNER_ENFORCED ? AccessControlList.ofOwner(bucketOwner) : list;
     }
 
-    /** The part of a stored list that has an effect. */
+    /** Returns the grants of a stored ACL that are in effect. */
     public AccessControlList effective(AccessControlList list) {
         if (ownership == ObjectOwnership.BUCKET_OWNER_ENFORCED) return new AccessControlList(list.owner(), List.of());
         if (!block.has(Part.IGNORE_PUBLIC_ACLS)) return list;

@@ -10,23 +10,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What a bucket does against access for everybody. Immutable. Source: docs/protocol/s3.md, Buckets on the filer. */
+/** A bucket's Block Public Access settings. Immutable. Source: docs/protocol/s3.md, Buckets on the filer. */
 public record PublicAccessBlock(Set<Part> parts) {
-    /** The extended attribute of a bucket that holds the names of the parts, with commas. */
+    /** The bucket attribute that holds the comma-separated names of the enabled settings. */
     public static final String ATTRIBUTE = "Kelp-Public-Access-Block";
 
     private static final PublicAccessBlock NONE = new PublicAccessBlock(Set.of());
     private static final String ROOT = "PublicAccessBlockConfiguration";
 
-    /** A part that can be turned on. */
+    /** An individual setting. */
     public enum Part {
-        /** New access control lists cannot give anything to everybody. */
+        /** Rejects new ACLs that grant public access. */
         BLOCK_PUBLIC_ACLS("BlockPublicAcls"),
-        /** What access control lists give to everybody has no effect. */
+        /** Ignores public grants in ACLs. */
         IGNORE_PUBLIC_ACLS("IgnorePublicAcls"),
-        /** New policies cannot allow anything to everybody. */
+        /** Rejects new policies that allow public access. */
         BLOCK_PUBLIC_POLICY("BlockPublicPolicy"),
-        /** What a policy allows to everybody holds for the account of the owner alone. */
+        /** Restricts public policy statements to the owner's account. */
         RESTRICT_PUBLIC_BUCKETS("RestrictPublicBuckets");
 
         private final String text;
@@ -40,7 +40,11 @@ public record PublicAccessBlock(Set<Part> parts) {
         parts = Set.copyOf(parts);
     }
 
-    /** The setting of a bucket; nothing is blocked if it was never made. @param bucket extended attributes of its entry */
+    /**
+     * Returns a bucket's settings; nothing is blocked if they were never set.
+     *
+     * @param bucket the extended attributes of the bucket's entry
+     */
     public static PublicAccessBlock stored(Map<String, ByteString> bucket) {
         ByteString stored = bucket.getOrDefault(ATTRIBUTE, ByteString.EMPTY);
         if (stored.isEmpty()) return NONE;
@@ -48,7 +52,11 @@ public record PublicAccessBlock(Set<Part> parts) {
         return new PublicAccessBlock(Arrays.stream(Part.values()).filter(part -> names.contains(part.text)).collect(Collectors.toSet()));
     }
 
-    /** Parses the XML document. @throws dev.kelpfs.s3.protocol.S3Exception MalformedXML */
+    /**
+     * Parses the XML document.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception MalformedXML
+     */
     public static PublicAccessBlock parse(byte[] document) {
         XmlElement root = XmlElement.parse(document, ROOT);
         Set<Part> parts = EnumSet.noneOf(Part.class);
@@ -62,7 +70,7 @@ public record PublicAccessBlock(Set<Part> parts) {
         return new PublicAccessBlock(parts);
     }
 
-    /** The value of the attribute. */
+    /** Returns the settings as an attribute value. */
     public ByteString toAttribute() {
         return ByteString.copyFromUtf8(parts.stream().map(part -> part.text).sorted().collect(Collectors.joining(",")));
     }

@@ -13,12 +13,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes a body with the encoding {@code aws-chunked}:
- * {@code <length in hex>[;chunk-signature=<hex>] CRLF <bytes> CRLF}, the last one has length 0 and may be followed by
- * trailers. The end of the stream is only reported if the body was complete and its signatures are valid. For one
- * thread.
+ * Decodes an {@code aws-chunked} body. Each chunk is {@code <length in hex>[;chunk-signature=<hex>] CRLF <bytes> CRLF};
+ * the last has length 0 and may be followed by trailers. End of stream is reported only if the body is complete and its
+ * signatures are valid. Not thread-safe.
  *
- * <p>Source: docs/protocol/s3.md, Bodies in chunks.
+ * <p>Source: docs/protocol/s3.md, Chunked payloads.
  */
 final class AwsChunkedStream extends InputStream {
     private static final int MAX_LINE_BYTES = 4096;
@@ -45,7 +44,7 @@ final class AwsChunkedStream extends InputStream {
         this.hasTrailer = frame.hasTrailer();
     }
 
-    /** The trailers; names in lower case. Complete when the stream has ended. */
+    /** Returns the trailers, with lowercase names. Complete only after the end of the stream. */
     Map<String, String> trailer() {
         return Map.copyOf(trailer);
     }
@@ -97,7 +96,10 @@ final class AwsChunkedStream extends InputStream {
         ended = true;
     }
 
-    /** Clients of MinIO end its lines with LF alone, and have an empty line before the signature, or a second one at the end. */
+    /**
+     * Reads the trailers leniently: MinIO clients end lines with a bare LF, and send an empty line before the signature
+     * or an extra one at the end.
+     */
     private void readTrailer() throws IOException {
         String signed = "";
         int empty = 0;
@@ -137,14 +139,14 @@ final class AwsChunkedStream extends InputStream {
         return to > 0;
     }
 
-    /** Reads a line, without its CRLF. */
+    /** Reads a line and strips the CRLF. */
     private String line() throws IOException {
         String line = anyLine();
         if (line.endsWith("\r")) return line.substring(0, line.length() - 1);
         throw S3Error.INCOMPLETE_BODY.failure("chunk framing lines must end with CRLF");
     }
 
-    /** Reads a line, without its LF. */
+    /** Reads a line and strips the LF. */
     private String anyLine() throws IOException {
         StringBuilder line = new StringBuilder(96);
         while (true) {

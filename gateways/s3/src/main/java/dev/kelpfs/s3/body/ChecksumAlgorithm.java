@@ -25,37 +25,37 @@ public enum ChecksumAlgorithm {
         this.headerEnd = headerEnd;
     }
 
-    /** Computes a checksum incrementally. For one thread. */
+    /** Computes a checksum incrementally. Not thread-safe. */
     public interface Sum {
         void update(byte[] bytes, int offset, int length);
 
-        /** Returns the checksum; no more data may be added after that. Numbers are big-endian. */
+        /** Returns the checksum, big-endian if it is a number. No more data may be added afterwards. */
         byte[] value();
     }
 
-    /** The name of its header, as it is stored: {@code X-Amz-Checksum-Crc32}. */
+    /** Returns the header name in its stored form, such as {@code X-Amz-Checksum-Crc32}. */
     public String header() {
         return "X-Amz-Checksum-" + headerEnd;
     }
 
-    /** The name of its XML element: {@code ChecksumCRC32}. */
+    /** Returns the XML element name, such as {@code ChecksumCRC32}. */
     public String element() {
         return "Checksum" + name();
     }
 
-    /** Whether the checksum of an object can be computed from those of its parts (a CRC). */
+    /** Returns whether an object's checksum can be computed from the checksums of its parts, which holds for CRCs. */
     public boolean isLinear() {
         return this != SHA1 && this != SHA256;
     }
 
-    /** By the name of its header, in any case. */
+    /** Looks up an algorithm by header name, ignoring case. */
     public static Optional<ChecksumAlgorithm> ofHeader(String name) {
-        // Asked for each object of a listing, of which most have none.
+        // Fast path: this is called for every object in a listing, and most have no checksum.
         return name.isEmpty() ? Optional.empty()
                 : Arrays.stream(values()).filter(each -> each.header().equalsIgnoreCase(name)).findFirst();
     }
 
-    /** By its own name, in any case. */
+    /** Looks up an algorithm by name, ignoring case. */
     public static Optional<ChecksumAlgorithm> of(String name) {
         String upper = name.strip().toUpperCase(Locale.ROOT);
         return Arrays.stream(values()).filter(each -> each.name().equals(upper)).findFirst();
@@ -100,7 +100,12 @@ public enum ChecksumAlgorithm {
         };
     }
 
-    /** @param value in base64 @throws dev.kelpfs.s3.protocol.S3Exception InvalidRequest if it cannot be a checksum of this algorithm */
+    /**
+     * Checks that a value is a well-formed checksum for this algorithm.
+     *
+     * @param value the checksum in Base64
+     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidRequest if it is not
+     */
     public void requirePossible(String value) {
         if (Expected.decoded(value).length == start().value().length) return;
         throw S3Error.INVALID_REQUEST.failure("Value for " + header().toLowerCase(Locale.ROOT) + " header is invalid.");

@@ -5,7 +5,10 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.zip.Checksum;
 
-/** The CRC-64 of NVMe: reflected polynomial 0x9A6C9329AC4BC9B5, all ones before and after. Processes eight bytes in each step. */
+/**
+ * CRC-64/NVME: reflected polynomial 0x9A6C9329AC4BC9B5, with an initial value and final XOR of all ones. Processes
+ * eight bytes per step.
+ */
 final class Crc64Nvme implements Checksum {
     private static final long POLYNOMIAL = 0x9a6c9329ac4bc9b5L;
     private static final int STEP = 8;

@@ -1,8 +1,8 @@
 package dev.kelpfs.s3.body;
 
 /**
- * Combines CRCs: the CRC of concatenated data is computed from the CRCs of both parts and the length of the second.
- * Appending zeros is a linear map of the CRC, so that {@code n} zeros take {@code log n} steps.
+ * Computes the CRC of concatenated data from the CRCs of both parts and the length of the second. Appending zeros is a
+ * linear map on the CRC, so {@code n} zeros take {@code log n} steps.
  */
 final class CrcSums {
     private static final long CRC32 = 0xedb88320L;
@@ -11,7 +11,11 @@ final class CrcSums {
 
     private CrcSums() {}
 
-    /** @param secondBytes length of the data of {@code second} */
+    /**
+     * Combines two CRCs.
+     *
+     * @param secondBytes the length of the data that {@code second} covers
+     */
     static long join(ChecksumAlgorithm algorithm, long first, long second, long secondBytes) {
         return switch (algorithm) {
             case CRC32 -> join(CRC32, 32, first, second, secondBytes);
@@ -23,7 +27,7 @@ final class CrcSums {
 
     private static long join(long polynomial, int width, long first, long second, long secondBytes) {
         long[] zeros = oneZeroBit(polynomial, width);
-        // Three squarings turn the map for one bit into that for a byte.
+        // Squaring three times turns the one-bit map into the one-byte map.
         for (int i = 0; i < 3; i++) zeros = squared(zeros);
         long joined = first;
         for (long left = secondBytes; left != 0; left >>>= 1) {
@@ -33,7 +37,7 @@ final class CrcSums {
         return joined ^ second;
     }
 
-    /** The map that appends one zero bit; column {@code i} is the image of bit {@code i}. */
+    /** Returns the map that appends one zero bit; column {@code i} is the image of bit {@code i}. */
     private static long[] oneZeroBit(long polynomial, int width) {
         long[] map = new long[width];
         map[0] = polynomial;

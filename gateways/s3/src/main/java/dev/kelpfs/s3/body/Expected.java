@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The expected length and checksums of an upload, from its headers.
+ * The length and checksums that an upload's headers declare.
  *
- * @param bytes length; -1 if unknown
- * @param md5 16 bytes
- * @param algorithm algorithm of the checksum to verify or compute
- * @param checksum in base64; empty if it is in the trailer, or only has to be computed
+ * @param bytes the length; -1 if unknown
+ * @param md5 the 16-byte MD5 digest
+ * @param algorithm the checksum algorithm to verify or compute
+ * @param checksum the checksum in Base64; empty if it is in the trailer or only needs to be computed
  * @param inTrailer whether the checksum is in the trailer
  */
 record Expected(long bytes, Optional<byte[]> md5, Optional<ChecksumAlgorithm> algorithm, Optional<String> checksum, boolean inTrailer) {
@@ -27,7 +27,11 @@ record Expected(long bytes, Optional<byte[]> md5, Optional<ChecksumAlgorithm> al
     private static final String CHECKSUM = "x-amz-checksum-";
     private static final Set<String> ABOUT_CHECKSUMS = Set.of("x-amz-checksum-algorithm", "x-amz-checksum-type", "x-amz-checksum-mode");
 
-    /** @throws dev.kelpfs.s3.protocol.S3Exception if the headers contradict each other; the body was not read then */
+    /**
+     * Parses the headers without reading the body.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception if the headers contradict each other
+     */
     static Expected of(Request request, Payload payload, Optional<ChecksumAlgorithm> wanted) {
         requireKnown(request);
         Optional<ChecksumAlgorithm> sent = single(request.headers());
@@ -45,7 +49,7 @@ record Expected(long bytes, Optional<byte[]> md5, Optional<ChecksumAlgorithm> al
                 trailing.isPresent());
     }
 
-    /** A checksum that is not verified would be taken for one that is. */
+    /** Rejects unknown checksum headers, since the client would assume that they were verified. */
     private static void requireKnown(Request request) {
         if (!HeaderNames.anyStartsWith(request.headers(), CHECKSUM) && !request.headers().contains("x-amz-trailer")) return;
         for (String name : request.headers().names()) {
@@ -59,16 +63,16 @@ record Expected(long bytes, Optional<byte[]> md5, Optional<ChecksumAlgorithm> al
         }
     }
 
-    /** The same without the checksums. */
+    /** Like {@link #of}, but ignores the checksum headers. */
     static Expected withoutChecksum(Request request, Payload payload) {
         return new Expected(
                 length(request, payload), request.header("content-md5").map(Expected::md5), Optional.empty(), Optional.empty(), false);
     }
 
     /**
-     * The algorithm whose checksum the headers have; empty if they have none.
+     * Returns the algorithm of the checksum header, or empty if there is none.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception if they have two
+     * @throws dev.kelpfs.s3.protocol.S3Exception if there is more than one
      */
     static Optional<ChecksumAlgorithm> single(HttpHeaders headers) {
         if (!HeaderNames.anyStartsWith(headers, CHECKSUM)) return Optional.empty();
@@ -92,14 +96,18 @@ record Expected(long bytes, Optional<byte[]> md5, Optional<ChecksumAlgorithm> al
                 + "[CRC32, CRC32C, CRC64NVME, SHA1, SHA256]; got " + name);
     }
 
-    /** @throws S3Exception InvalidDigest */
+    /**
+     * Decodes a {@code Content-MD5} value.
+     *
+     * @throws S3Exception InvalidDigest
+     */
     static byte[] md5(String text) {
         byte[] digest = decoded(text.strip());
         if (digest.length != MD5_BYTES) throw S3Error.INVALID_DIGEST.failure();
         return digest;
     }
 
-    /** Decodes base64; empty if it is invalid. */
+    /** Decodes Base64; returns an empty array if it is invalid. */
     static byte[] decoded(String text) {
         try {
             return Base64.getDecoder().decode(text);
@@ -115,7 +123,7 @@ record Expected(long bytes, Optional<byte[]> md5, Optional<ChecksumAlgorithm> al
                 long length = Long.parseLong(text);
                 if (length >= 0) return length;
             } catch (NumberFormatException noNumber) {
-                // Refused below.
+                // Rejected below.
             }
             throw S3Error.INVALID_ARGUMENT.failure("x-amz-decoded-content-length must be a number of bytes, got " + text);
         }

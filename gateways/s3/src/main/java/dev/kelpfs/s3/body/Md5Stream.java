@@ -8,7 +8,7 @@ import java.io.InputStream;
 import java.security.MessageDigest;
 import java.util.Base64;
 
-/** Verifies the MD5 sum that a client has sent. The last read throws BadDigest if it is another one. For one thread. */
+/** Verifies the MD5 digest that a client sent. The final read throws BadDigest on a mismatch. Not thread-safe. */
 final class Md5Stream extends FilterInputStream {
     private final MessageDigest actual = ChecksumAlgorithm.digest("MD5");
     private final byte[] expected;
@@ -19,7 +19,11 @@ final class Md5Stream extends FilterInputStream {
         this.expected = expected;
     }
 
-    /** The stream itself if the headers have no {@code Content-MD5}. @throws dev.kelpfs.s3.protocol.S3Exception InvalidDigest */
+    /**
+     * Wraps a stream, or returns it unchanged if there is no {@code Content-MD5} header.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidDigest
+     */
     static InputStream expecting(InputStream in, HttpHeaders headers) {
         String sent = headers.get("content-md5");
         return sent == null ? in : new Md5Stream(in, Expected.md5(sent));

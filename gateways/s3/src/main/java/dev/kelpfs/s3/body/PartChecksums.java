@@ -4,7 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
 
-/** Computes the checksum of an object from those of its parts. For one thread. Source: docs/protocol/s3.md, Checksums. */
+/**
+ * Computes an object's checksum from the checksums of its parts. Not thread-safe. Source: docs/protocol/s3.md,
+ * Checksums.
+ */
 public final class PartChecksums {
     private final ChecksumAlgorithm algorithm;
     private final boolean isComposite;
@@ -13,7 +16,11 @@ public final class PartChecksums {
     private long joined;
     private int parts;
 
-    /** @param isComposite whether to compute the checksum of the checksums, not that of the content */
+    /**
+     * Creates an accumulator.
+     *
+     * @param isComposite whether to compute a checksum of checksums rather than of the content
+     */
     public PartChecksums(ChecksumAlgorithm algorithm, boolean isComposite) {
         this.algorithm = algorithm;
         this.isComposite = isComposite;

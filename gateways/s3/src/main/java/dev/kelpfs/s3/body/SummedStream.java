@@ -8,23 +8,27 @@ import java.io.InputStream;
 import java.util.Base64;
 import java.util.Optional;
 
-/** Computes the checksum of a stream while it is read, and can verify it at the end. For one thread. */
+/** Computes the checksum of a stream as it is read, and optionally verifies it at the end. Not thread-safe. */
 public final class SummedStream extends FilterInputStream {
     private final Optional<ChecksumAlgorithm> algorithm;
     private final Optional<ChecksumAlgorithm.Sum> sum;
     private final String expected;
     private Optional<ObjectChecksum> checksum = Optional.empty();
 
-    /** @param algorithm empty for no checksum */
+    /**
+     * Creates a stream that only computes the checksum.
+     *
+     * @param algorithm empty for no checksum
+     */
     public SummedStream(InputStream in, Optional<ChecksumAlgorithm> algorithm) {
         this(in, algorithm, "");
     }
 
     /**
-     * The same. The last read throws an {@link dev.kelpfs.s3.protocol.S3Exception} if the checksum is wrong.
+     * Creates a stream whose final read throws an {@link dev.kelpfs.s3.protocol.S3Exception} on a checksum mismatch.
      *
-     * @param expected in base64; empty for any
-     * @throws dev.kelpfs.s3.protocol.S3Exception if it cannot be a checksum of this algorithm
+     * @param expected the checksum in Base64; empty to skip verification
+     * @throws dev.kelpfs.s3.protocol.S3Exception if {@code expected} is malformed for this algorithm
      */
     public SummedStream(InputStream in, Optional<ChecksumAlgorithm> algorithm, String expected) {
         super(in);
@@ -35,10 +39,10 @@ public final class SummedStream extends FilterInputStream {
     }
 
     /**
-     * A stream with the checksum that headers name: its value, which is verified, or only its algorithm. {@code Content-MD5} is
-     * verified, too.
+     * Returns a stream for the checksum that the headers specify, either as a value to verify or just an algorithm.
+     * Also verifies {@code Content-MD5}.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidRequest if it cannot be a checksum, or there are two
+     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidRequest if the checksum is malformed or there is more than one
      */
     public static SummedStream expecting(InputStream in, HttpHeaders headers) {
         Optional<ChecksumAlgorithm> sent = Expected.single(headers);
@@ -48,7 +52,7 @@ public final class SummedStream extends FilterInputStream {
         return new SummedStream(Md5Stream.expecting(in, headers), sent.or(() -> named), expected);
     }
 
-    /** The checksum of the whole stream; empty before its end. */
+    /** Returns the checksum of the whole stream, or empty before the end is reached. */
     public Optional<ObjectChecksum> checksum() {
         return checksum;
     }

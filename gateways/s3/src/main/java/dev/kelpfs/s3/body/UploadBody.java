@@ -14,9 +14,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verified content of an upload. The end is only reported if length, digests, checksums and signatures are correct;
- * otherwise the last read throws an {@link dev.kelpfs.s3.protocol.S3Exception}, and the stored content must be
- * discarded. For one thread.
+ * The verified content of an upload. End of stream is reported only if the length, digests, checksums and signatures
+ * are correct; otherwise the final read throws an {@link dev.kelpfs.s3.protocol.S3Exception} and the stored content
+ * must be discarded. Not thread-safe.
  */
 public final class UploadBody extends InputStream {
     private final Expected expected;
@@ -42,14 +42,20 @@ public final class UploadBody extends InputStream {
     }
 
     /**
-     * @param payload encoding of the body, and how it is signed
-     * @throws dev.kelpfs.s3.protocol.S3Exception if the headers are invalid; the body was not read then
+     * Opens a request body.
+     *
+     * @param payload the body's encoding and signing mode
+     * @throws dev.kelpfs.s3.protocol.S3Exception if the headers are invalid, in which case the body has not been read
      */
     public static UploadBody open(Request request, Payload payload) {
         return open(request, payload, Optional.empty());
     }
 
-    /** The same. @param wanted the algorithm to use; a checksum sent by the client must have the same */
+    /**
+     * Like {@link #open(Request, Payload)}, but with a required checksum algorithm.
+     *
+     * @param required the algorithm to use; any checksum that the client sends must use it too
+     */
     public static UploadBody open(Request request, Payload payload, Optional<ChecksumAlgorithm> wanted) {
         return new UploadBody(request, payload, Expected.of(request, payload, wanted));
     }
@@ -57,7 +63,7 @@ public final class UploadBody extends InputStream {
     /**
      * Reads the whole body as a document.
      *
-     * @param hasChecksum whether a checksum in the headers is that of the body; else it is about an object
+     * @param hasChecksum whether a checksum header applies to the body rather than to an object
      * @throws dev.kelpfs.s3.protocol.S3Exception EntityTooLarge
      */
     public static byte[] document(Request request, Payload payload, int mostBytes, boolean hasChecksum) throws IOException {
@@ -73,12 +79,12 @@ public final class UploadBody extends InputStream {
         return S3Error.ENTITY_TOO_LARGE.failure("the request document is limited to " + mostBytes + " bytes");
     }
 
-    /** The announced length of the content; -1 if unknown. */
+    /** Returns the declared content length, or -1 if unknown. */
     public long expectedBytes() {
         return expected.bytes();
     }
 
-    /** The checksum that the client sent or requested; available after the end of the stream. */
+    /** Returns the checksum that the client sent or requested. Available after the end of the stream. */
     public Optional<ObjectChecksum> checksum() {
         return checksum;
     }

@@ -2,7 +2,7 @@
  * Decodes the bodies of uploads, and verifies their lengths, checksums and signatures. Start at
  * {@link dev.kelpfs.s3.body.UploadBody}.
  *
- * <p>Source: docs/protocol/s3.md, Bodies in chunks, Checksums.
+ * <p>Source: docs/protocol/s3.md, Chunked payloads, Checksums.
  */
 @NullMarked
 package dev.kelpfs.s3.body;

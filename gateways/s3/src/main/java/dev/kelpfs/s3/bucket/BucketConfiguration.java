@@ -8,15 +8,23 @@ import dev.kelpfs.wire.s3.BucketMetadata;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What a client says about a new bucket: the region that it wants to see, and tags. Pure. */
+/** The client-supplied configuration of a new bucket: its region and tags. Stateless. */
 public final class BucketConfiguration {
-    /** The extended attribute with the region. It has no effect, but clients compare it with what they asked for. */
+    /**
+     * The extended attribute that holds the region. It has no effect, but clients compare it with the region they
+     * requested.
+     */
     public static final String LOCATION = "Kelp-Bucket-Location";
     private static final int MOST_TAGS = 50;
 
     private BucketConfiguration() {}
 
-    /** @param document may be empty @throws dev.kelpfs.s3.protocol.S3Exception MalformedXML, InvalidTag */
+    /**
+     * Applies a {@code CreateBucketConfiguration} to a new bucket.
+     *
+     * @param document the request body, which may be empty
+     * @throws dev.kelpfs.s3.protocol.S3Exception MalformedXML or InvalidTag
+     */
     static void apply(byte[] document, Entry.Builder bucket) {
         if (document.length == 0) return;
         XmlElement wanted = XmlElement.parse(document, "CreateBucketConfiguration");
@@ -28,13 +36,13 @@ public final class BucketConfiguration {
         if (!tags.isEmpty()) bucket.setContent(BucketMetadata.newBuilder().putAllTags(tags).build().toByteString());
     }
 
-    /** The region of a bucket. */
+    /** Returns a bucket's region. */
     public static String region(Entry bucket) {
         String location = location(bucket);
         return location.isEmpty() ? "us-east-1" : location;
     }
 
-    /** The region of a bucket; empty for us-east-1, as in S3. */
+    /** Returns a bucket's location constraint, which as in S3 is empty for us-east-1. */
     static String location(Entry bucket) {
         return bucket.getExtendedOrDefault(LOCATION, ByteString.EMPTY).toStringUtf8();
     }

@@ -36,9 +36,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Operations on buckets. Safe for all threads. */
+/** Handlers for bucket operations. Thread-safe. */
 public final class BucketHandlers {
-    /** Attribute with the name of the identity that created the bucket. */
+    /** The attribute that holds the name of the identity that created the bucket. */
     public static final String CREATOR = "s3-identity-id";
     private static final int MAX_BUCKETS = 10_000;
     private static final int BUCKET_MODE = EntryMode.DIRECTORY | 0777;
@@ -49,7 +49,11 @@ public final class BucketHandlers {
     private final InstantSource clock;
     private final boolean deletesObjects;
 
-    /** @param deletesObjects whether buckets can be deleted that hold objects */
+    /**
+     * Creates the handlers.
+     *
+     * @param deletesObjects whether non-empty buckets can be deleted
+     */
     public BucketHandlers(ObjectTree objects, Supplier<Identities> identities, InstantSource clock, boolean deletesObjects) {
         this.deletesObjects = deletesObjects;
         this.objects = objects;
@@ -77,7 +81,7 @@ public final class BucketHandlers {
         objects.files().change(List.of(path), changes -> {
             Optional<Entry> current = changes.find(path);
             if (current.isPresent()) {
-                // Clients take "owned by you" for success, so the bucket must also have the access control list that was asked for.
+                // Clients treat BucketAlreadyOwnedByYou as success, so the bucket must also have the requested ACL.
                 boolean isOwn = isOwner(call.caller(), current.get())
                         && ObjectAttributes.acl(current.get()).equals(ObjectAttributes.acl(made.build()));
                 throw (isOwn ? S3Error.BUCKET_ALREADY_OWNED_BY_YOU : S3Error.BUCKET_ALREADY_EXISTS).failure();
@@ -100,7 +104,11 @@ public final class BucketHandlers {
                 .putExtended(ObjectAttributes.OWNER, ByteString.copyFromUtf8(owner.account().id()));
     }
 
-    /** Creates a bucket of an administrator if it is missing. @throws IOException also if the name is not allowed */
+    /**
+     * Creates a bucket owned by the administrator if it does not exist.
+     *
+     * @throws IOException if it cannot be created, including if the name is invalid
+     */
     public void provide(String bucket) throws IOException {
         try {
             provide(bucket, Identity.administrator("admin"));
@@ -109,7 +117,11 @@ public final class BucketHandlers {
         }
     }
 
-    /** Creates a bucket if it is missing. @throws S3Exception if the name is not allowed */
+    /**
+     * Creates a bucket if it does not exist.
+     *
+     * @throws S3Exception if the name is invalid
+     */
     public void provide(String bucket, Identity owner) throws IOException {
         if (objects.findBucket(bucket).isPresent()) return;
         requireName(bucket);
@@ -125,12 +137,14 @@ public final class BucketHandlers {
         return caller.name().equals(bucket.getExtendedOrDefault(CREATOR, ByteString.EMPTY).toStringUtf8());
     }
 
-    /** Deletes a bucket with its objects, unless they are locked, if that is allowed; else one without objects. */
+    /**
+     * Deletes a bucket. It must be empty, unless deleting non-empty buckets is enabled and it does not use Object Lock.
+     */
     public Response delete(S3Call call) throws IOException {
         objects.requireBucket(call.bucket());
         EntryPath path = objects.bucket(call.bucket());
         objects.files().change(List.of(path), changes -> {
-            // Read again, because the bucket may have got its object lock since.
+            // Reread the bucket, because Object Lock may have been enabled since.
             Entry bucket = changes.find(path).orElseThrow(S3Error.NO_SUCH_BUCKET::failure);
             boolean mayHoldObjects = deletesObjects && !bucket.containsExtended(Versioning.LOCK_ATTRIBUTE);
             if (!mayHoldObjects && holdsObjects(changes, path)) throw S3Error.BUCKET_NOT_EMPTY.failure();
@@ -140,7 +154,7 @@ public final class BucketHandlers {
         return Response.of(204);
     }
 
-    /** Whether the bucket has objects. Incomplete uploads and empty directories do not count. */
+    /** Returns whether a bucket contains objects. Incomplete uploads and empty directories do not count. */
     private boolean holdsObjects(FileTree.Changes changes, EntryPath directory) throws IOException {
         if (changes.isEmpty(directory)) return false;
         List<Entry> folders = new ArrayList<>();
@@ -163,13 +177,13 @@ public final class BucketHandlers {
         return Response.of(200).header("x-amz-bucket-region", BucketConfiguration.region(objects.requireBucket(call.bucket())));
     }
 
-    /** The region that was asked for at the creation of the bucket. */
+    /** Handles GetBucketLocation, which returns the region requested when the bucket was created. */
     public Response location(S3Call call) throws IOException {
         String location = BucketConfiguration.location(objects.requireBucket(call.bucket()));
         return XmlResponses.of(XmlWriter.document("LocationConstraint").content(location));
     }
 
-    /** ListBuckets: the buckets of the caller and its account, and those that it may list. */
+    /** Handles ListBuckets, which returns the buckets owned by the caller or its account, plus those it may list. */
     public Response list(S3Call call) throws IOException {
         String limit = call.parameter("max-buckets");
         long most = limit.isEmpty() ? MAX_BUCKETS : Numbers.atLeast(1, "max-buckets", limit);

@@ -2,7 +2,7 @@ package dev.kelpfs.s3.bucket;
 
 import java.util.regex.Pattern;
 
-/** Checks the names of new buckets by the rules of AWS. Pure. */
+/** Validates new bucket names against the AWS naming rules. Stateless. */
 final class BucketNames {
     private static final Pattern ALLOWED = Pattern.compile("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]");
     private static final Pattern RESERVED = Pattern.compile(".*[.-]\\..*|.*\\.-.*|[0-9]+(\\.[0-9]+){3}"

@@ -9,7 +9,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** AES with keys of 256 bits: as a stream that can start anywhere (CTR) for content, and authenticated (GCM) for keys. Pure. */
+/** AES-256 primitives: seekable CTR mode for content, and authenticated GCM for wrapping keys. Stateless. */
 final class Aes {
     static final int KEY_BYTES = 32;
     static final int BLOCK_BYTES = 16;
@@ -20,7 +20,7 @@ final class Aes {
     private Aes() {}
 
     /**
-     * A cipher for the content from an offset on; encrypts and decrypts.
+     * Returns a cipher positioned at an offset. The same cipher both encrypts and decrypts.
      *
      * @param iv the counter at offset 0
      */
@@ -35,7 +35,11 @@ final class Aes {
         }
     }
 
-    /** The counter at the block that has this offset. @param iv the counter at offset 0 */
+    /**
+     * Returns the counter for the block that contains an offset.
+     *
+     * @param iv the counter at offset 0
+     */
     static byte[] counter(byte[] iv, long offset) {
         byte[] bytes = new BigInteger(1, iv).add(BigInteger.valueOf(offset / BLOCK_BYTES)).mod(COUNTERS).toByteArray();
         byte[] counter = new byte[BLOCK_BYTES];
@@ -44,7 +48,11 @@ final class Aes {
         return counter;
     }
 
-    /** @param associated is not encrypted, but must be the same when the result is opened */
+    /**
+     * Encrypts and authenticates data.
+     *
+     * @param associated additional authenticated data, which is not encrypted but must match on decryption
+     */
     static byte[] seal(byte[] key, byte[] nonce, byte[] plain, byte[] associated) {
         try {
             return authenticated(Cipher.ENCRYPT_MODE, key, nonce, associated).doFinal(plain);
@@ -53,7 +61,11 @@ final class Aes {
         }
     }
 
-    /** @throws GeneralSecurityException if this is not what {@link #seal} made with this key and associated data */
+    /**
+     * Decrypts and verifies data.
+     *
+     * @throws GeneralSecurityException if it was not produced by {@link #seal} with this key and associated data
+     */
     static byte[] open(byte[] key, byte[] nonce, byte[] sealed, byte[] associated) throws GeneralSecurityException {
         return authenticated(Cipher.DECRYPT_MODE, key, nonce, associated).doFinal(sealed);
     }
@@ -65,7 +77,7 @@ final class Aes {
         return cipher;
     }
 
-    /** Ties a key to an initialization vector, so that another key is noticed. */
+    /** Returns a commitment that binds a key to an IV, so that a wrong key is detected. */
     static byte[] commitment(byte[] key, byte[] iv, String algorithm) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** How the content of one new object or part is stored: as it is, or encrypted. For one thread. */
+/** Determines whether and how the content of one new object or part is encrypted. Not thread-safe. */
 public final class ContentEncryption {
-    /** Stores content as it is. */
+    /** Stores content unencrypted. */
     public static final ContentEncryption NONE =
             new ContentEncryption(Optional.empty(), SSEType.NONE, Map.of(), RandomGenerator.getDefault());
 
@@ -28,7 +28,11 @@ public final class ContentEncryption {
     private final Map<String, ByteString> attributes;
     private final RandomGenerator random;
 
-    /** @param attributes that say how it is encrypted, for objects and uploads */
+    /**
+     * Creates an instance.
+     *
+     * @param attributes the encryption attributes to store with the object or upload
+     */
     ContentEncryption(Optional<ObjectKey> key, SSEType type, Map<String, ByteString> attributes, RandomGenerator random) {
         this.key = key;
         this.type = type;
@@ -37,14 +41,14 @@ public final class ContentEncryption {
     }
 
     /**
-     * Stored content.
+     * The result of storing content.
      *
-     * @param written with the digest of the plain text
-     * @param attributes for the entry
+     * @param written the written content, with the digest of the plaintext
+     * @param attributes the attributes to add to the entry
      */
     public record Stored(WrittenContent written, Map<String, ByteString> attributes) {}
 
-    /** Writes a file; parameters as of {@link FileTree#write}. */
+    /** Writes a file. The parameters are the same as for {@link FileTree#write}. */
     public <P, T> T write(
             FileTree files, EntryPath path, InputStream content, WriteTerms terms, Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step) throws IOException {
@@ -58,7 +62,7 @@ public final class ContentEncryption {
         return files.write(path, encrypted, ofCipher, written -> preparation.prepare(describe(written, encrypted, iv)), step);
     }
 
-    /** Checks stored content, and makes the value that is committed with it. */
+    /** Validates stored content and creates the value to commit with it. */
     @FunctionalInterface
     public interface Preparation<P> {
         P prepare(Stored stored) throws IOException;
@@ -81,13 +85,13 @@ public final class ContentEncryption {
         return new Stored(new WrittenContent(chunks, written.bytes(), encrypted.md5()), all);
     }
 
-    /** The attributes of an upload in parts whose parts are protected so. */
+    /** Returns the attributes for a multipart upload whose parts use this encryption. */
     public Map<String, ByteString> ofUpload() {
         Map<String, ByteString> all = new HashMap<>(attributes);
         if (type == SSEType.SSE_S3 || type == SSEType.SSE_KMS) {
             all.put(EncryptionAttributes.UPLOAD_KIND, ByteString.copyFromUtf8(KeyRecord.ALGORITHM));
             all.put(EncryptionAttributes.UPLOAD_KEY, EncryptionAttributes.base64(key.orElseThrow().sealed().toJson()));
-            // Only other gateways use it; here each part has a vector of its own.
+            // Only other gateways use this IV; Kelp generates a separate one for each part.
             byte[] iv = new byte[Aes.BLOCK_BYTES];
             random.nextBytes(iv);
             all.put(EncryptionAttributes.UPLOAD_IV, EncryptionAttributes.base64(ByteString.copyFrom(iv)));

@@ -9,20 +9,20 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * A key that a client sends with each request (SSE-C). It is never stored.
+ * A customer-provided key (SSE-C), sent with each request and never stored.
  *
- * @param bytes 32 of them
- * @param md5 its digest in Base64, which is stored to recognize the key
+ * @param bytes the 32-byte key
+ * @param md5 the key's digest in Base64, which is stored to recognize the key
  */
 record CustomerKey(byte[] bytes, String md5) {
-    /** Of the object that a request is about. */
+    /** Headers for the request's target object. */
     static final Names OF_OBJECT = Names.startingWith("x-amz-server-side-encryption-customer-");
-    /** Of the source of a copy. */
+    /** Headers for the source of a copy. */
     static final Names OF_SOURCE = Names.startingWith("x-amz-copy-source-server-side-encryption-customer-");
     static final String ALGORITHM = "AES256";
     private static final String REQUESTS = "Requests specifying Server Side Encryption with Customer provided keys must provide ";
 
-    /** Names of the three headers. */
+    /** The names of the three SSE-C headers. */
     record Names(AsciiString algorithm, AsciiString key, AsciiString md5) {
         private static Names startingWith(String start) {
             return new Names(
@@ -31,9 +31,9 @@ record CustomerKey(byte[] bytes, String md5) {
     }
 
     /**
-     * Reads the three headers; empty if none of them is there.
+     * Parses the three headers; returns empty if none is present.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception if one is missing, or they do not fit together
+     * @throws dev.kelpfs.s3.protocol.S3Exception if one is missing or they are inconsistent
      */
     static Optional<CustomerKey> of(HttpHeaders headers, Names names) {
         String algorithm = headers.get(names.algorithm, "");
@@ -60,7 +60,7 @@ record CustomerKey(byte[] bytes, String md5) {
         }
     }
 
-    /** Without the key, so that it cannot get into logs. */
+    /** Omits the key to keep it out of logs. */
     @Override
     public String toString() {
         return "CustomerKey[" + md5 + "]";

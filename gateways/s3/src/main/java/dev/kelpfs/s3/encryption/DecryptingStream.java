@@ -6,7 +6,7 @@ import java.util.List;
 import javax.crypto.Cipher;
 import org.jspecify.annotations.Nullable;
 
-/** Decrypts a range of an object while it is read. For one thread. */
+/** Decrypts a range of an object as it is read. Not thread-safe. */
 final class DecryptingStream extends InputStream {
     private final InputStream encrypted;
     private final SegmentKeys keys;
@@ -16,7 +16,11 @@ final class DecryptingStream extends InputStream {
     private long end;
     private @Nullable Cipher cipher;
 
-    /** @param position of the first byte of the stream in the object */
+    /**
+     * Creates a stream.
+     *
+     * @param position the object offset of the stream's first byte
+     */
     DecryptingStream(InputStream encrypted, SegmentKeys keys, List<Segment> segments, long position) {
         this.encrypted = encrypted;
         this.keys = keys;
@@ -42,12 +46,12 @@ final class DecryptingStream extends InputStream {
         return count;
     }
 
-    /** The cipher for the current position. */
+    /** Returns the cipher for the current position. */
     private Cipher cipher() throws IOException {
         if (cipher != null && position < end) return cipher;
         while (next < segments.size() && segments.get(next).end() <= position) next++;
         if (next == segments.size()) {
-            // The end of the object: the source ends, too.
+            // End of the object; the underlying stream ends here too.
             end = Long.MAX_VALUE;
             if (cipher == null) cipher = Aes.stream(new byte[Aes.KEY_BYTES], new byte[Aes.BLOCK_BYTES], 0);
             return cipher;

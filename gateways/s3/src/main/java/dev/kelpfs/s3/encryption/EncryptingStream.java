@@ -8,7 +8,9 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import javax.crypto.Cipher;
 
-/** Encrypts content while it is read, and computes the digest of the plain text. For one thread; the source is closed by its owner. */
+/**
+ * Encrypts content as it is read, and computes the digest of the plaintext. Not thread-safe. Does not close the source.
+ */
 final class EncryptingStream extends InputStream {
     private final InputStream plain;
     private final Cipher cipher;
@@ -43,7 +45,7 @@ final class EncryptingStream extends InputStream {
         }
     }
 
-    /** Digest of what was read, available after the end. */
+    /** Returns the digest of the plaintext. Valid after the end of the stream. */
     ByteString md5() {
         return ByteString.copyFrom(md5.digest());
     }

@@ -23,13 +23,13 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
-/** Decides how objects are encrypted, and decrypts them. Safe for all threads. */
+/** Chooses the encryption for new objects and decrypts stored ones. Thread-safe. */
 public final class Encryption {
     private static final String METHOD = "x-amz-server-side-encryption";
     private static final String KMS_KEY_ID = METHOD + "-aws-kms-key-id";
-    /** The method of named keys. */
+    /** The SSE-KMS method, which uses named keys. */
     static final String KMS = "aws:kms";
-    /** The named key of clients that do not choose one. */
+    /** The KMS key name used when the client does not specify one. */
     private static final String DEFAULT_KEY = "alias/aws/s3";
     private static final Pattern KEY_NAME = Pattern.compile("[A-Za-z0-9:/_.-]{1,2048}");
 
@@ -39,8 +39,10 @@ public final class Encryption {
     private final RandomGenerator random;
 
     /**
-     * @param service has the keys of the method {@code aws:kms}; if it is empty, they are derived from the key of the server
-     * @param random secure, because it makes keys
+     * Creates an instance.
+     *
+     * @param service the KMS for {@code aws:kms} keys; if empty, they are derived from the server's key
+     * @param random must be cryptographically secure, since it generates keys
      */
     public Encryption(
             FileTree files, KeySource source, Optional<KeyManagement> service, InstantSource clock, RandomGenerator random) {
@@ -51,9 +53,9 @@ public final class Encryption {
     }
 
     /**
-     * How a new object or upload is protected: as the headers say, else as the bucket's default says.
+     * Returns the encryption for a new object or upload, from the headers or else the bucket's default.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception if the headers are not valid
+     * @throws dev.kelpfs.s3.protocol.S3Exception if the headers are invalid
      */
     public ContentEncryption forObject(HttpHeaders headers, Entry bucket) throws IOException {
         Optional<CustomerKey> customer = CustomerKey.of(headers, CustomerKey.OF_OBJECT);
@@ -82,20 +84,32 @@ public final class Encryption {
         return ofServer(key, key.sealed().name(), hasBucketKey, context);
     }
 
-    /** A key of the method {@link #KMS}. @param name of the key that protects it; empty for the default */
+    /**
+     * Returns a data key for the {@link #KMS} method.
+     *
+     * @param name the name of the key that wraps it; empty for the default
+     */
     private ObjectKey named(String name, String bucket, EncryptionContext context, boolean hasBucketKey) throws IOException {
         requireKeyName(name);
         if (serviceKeys.service().isPresent()) return serviceKeys.next(name, bucket, context, hasBucketKey);
         return keys.next(name.isEmpty() ? DEFAULT_KEY : name, context.header().isEmpty() ? "" : context.of(bucket));
     }
 
-    /** Checks that objects can be encrypted by the key with a name. @throws dev.kelpfs.s3.protocol.S3Exception if not */
+    /**
+     * Checks that the named key can be used to encrypt objects.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception if it cannot
+     */
     public void requireKey(String name, String bucket) {
         requireKeyName(name);
         if (serviceKeys.service().isPresent()) serviceKeys.next(name, bucket, EncryptionContext.NONE, false);
     }
 
-    /** Whether objects can be encrypted by this method. @throws dev.kelpfs.s3.protocol.S3Exception for one that may be built later */
+    /**
+     * Returns whether an encryption method is supported.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception for a valid AWS method that is not supported yet
+     */
     public static boolean isKnown(String method) {
         if (method.equals("aws:kms:dsse")) throw S3Error.NOT_IMPLEMENTED.failure("dual-layer encryption is not supported; use aws:kms");
         return method.equals(KeyRecord.ALGORITHM) || method.equals(KMS);
@@ -129,7 +143,11 @@ public final class Encryption {
                 EncryptionAttributes.CUSTOMER_MD5, ByteString.copyFromUtf8(key.md5())), random);
     }
 
-    /** How a part is protected: as its upload was begun. @throws dev.kelpfs.s3.protocol.S3Exception unless the headers have the same key */
+    /**
+     * Returns the encryption for a part, as chosen when its upload was initiated.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception if the headers do not carry the same key
+     */
     public ContentEncryption forPart(HttpHeaders headers, Entry upload) throws IOException {
         String md5 = EncryptionAttributes.customerMd5(upload.getExtendedMap());
         Optional<CustomerKey> customer = CustomerKey.of(headers, CustomerKey.OF_OBJECT);
@@ -161,15 +179,19 @@ public final class Encryption {
         return stored.isOfService() ? serviceKeys.open(stored) : keys.open(stored);
     }
 
-    /** The content of an object for a GetObject. @throws dev.kelpfs.s3.protocol.S3Exception without the right key */
+    /**
+     * Returns an object's content for GetObject.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception if the key is missing or wrong
+     */
     public RangeSource read(HttpHeaders headers, Entry object) throws IOException {
         return read(customer(headers, object), object);
     }
 
     /**
-     * Checks the key of the customer in a request that reads no content. That needs no key of the server.
+     * Verifies the customer key in a request that reads no content. Needs no server key.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception if it is missing or another one
+     * @throws dev.kelpfs.s3.protocol.S3Exception if the key is missing or wrong
      */
     public static void requireReadable(HttpHeaders headers, Entry object) {
         customer(headers, object);
@@ -182,14 +204,18 @@ public final class Encryption {
         return fitting(CustomerKey.of(headers, CustomerKey.OF_OBJECT), object);
     }
 
-    /** Whether the content of an object is stored as it is. */
+    /** Returns whether an object's content is stored unencrypted. */
     public static boolean isPlain(Entry object) {
         Map<String, ByteString> attributes = object.getExtendedMap();
         return !attributes.containsKey(EncryptionAttributes.SERVER_KEY) && !attributes.containsKey(EncryptionAttributes.KMS_KEY)
                 && EncryptionAttributes.customerMd5(attributes).isEmpty();
     }
 
-    /** The content of the source of a copy. @throws dev.kelpfs.s3.protocol.S3Exception without the right key */
+    /**
+     * Returns the content of a copy source.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception if the key is missing or wrong
+     */
     public RangeSource readSource(HttpHeaders headers, Entry object) throws IOException {
         return read(fitting(CustomerKey.of(headers, CustomerKey.OF_SOURCE), object), object);
     }
@@ -213,7 +239,7 @@ public final class Encryption {
         Map<String, ByteString> attributes = object.getExtendedMap();
         ByteString stored = attributes.getOrDefault(EncryptionAttributes.KMS_KEY,
                 attributes.getOrDefault(EncryptionAttributes.SERVER_KEY, ByteString.EMPTY));
-        // Before the response begins, so that a missing key is an error that clients understand.
+        // Unwrap the key before the response starts, so that a missing key yields a proper error response.
         byte[] key = customer.isPresent() ? customer.get().bytes() : opened(KeyRecord.parse(stored));
         SegmentKeys segmentKeys = segment -> segment.key().isPresent() ? serviceKeys.open(segment.key().get()) : key;
         return (from, count) -> {

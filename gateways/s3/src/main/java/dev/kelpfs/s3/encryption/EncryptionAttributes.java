@@ -8,24 +8,24 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/** The extended attributes of encrypted objects and uploads. Pure. Source: docs/protocol/s3.md, Encryption. */
+/** The extended attributes of encrypted objects and uploads. Stateless. Source: docs/protocol/s3.md, Encryption. */
 public final class EncryptionAttributes {
     static final String ALGORITHM = "X-Amz-Server-Side-Encryption";
-    /** The name of the key, if the client chose one. */
+    /** The key name, if the client specified one. */
     static final String KEY_NAME = "X-Amz-Server-Side-Encryption-Aws-Kms-Key-Id";
-    /** Whether objects of a bucket may share a data key of the key management service. Without one, it is only returned. */
+    /** Whether a bucket's objects may share a KMS data key. Without a KMS, the flag is only echoed back. */
     static final String BUCKET_KEY = "X-Amz-Server-Side-Encryption-Bucket-Key-Enabled";
     static final String CUSTOMER_ALGORITHM = "X-Amz-Server-Side-Encryption-Customer-Algorithm";
     static final String CUSTOMER_MD5 = "X-Amz-Server-Side-Encryption-Customer-Key-MD5";
     static final String CUSTOMER_IV = "x-seaweedfs-sse-c-iv";
     static final String SERVER_KEY = "x-seaweedfs-sse-s3-key";
     static final String KMS_KEY = "x-seaweedfs-sse-kms-key";
-    /** The encryption context as the client has sent it. */
+    /** The encryption context, as sent by the client. */
     static final String CONTEXT = "x-seaweedfs-sse-kms-encryption-context";
     static final String UPLOAD_KIND = "x-seaweedfs-sse-s3-encryption";
     static final String UPLOAD_KEY = "x-seaweedfs-sse-s3-key-data";
     static final String UPLOAD_IV = "x-seaweedfs-sse-s3-base-iv";
-    /** Of an upload that a gateway of SeaweedFS encrypts by a key management service. */
+    /** Marks an upload that a SeaweedFS gateway encrypts with a KMS. */
     static final String OTHER_UPLOAD = "x-seaweedfs-sse-kms-key-id";
 
     private EncryptionAttributes() {}
@@ -45,13 +45,16 @@ public final class EncryptionAttributes {
         }
     }
 
-    /** The same for the answer to the request that encrypts the object. */
+    /** Like {@link #describe}, but for the response to the request that encrypts the object. */
     public static void describeNew(Response response, Map<String, ByteString> attributes) {
         describe(response, attributes);
         if (attributes.containsKey(CONTEXT)) response.header(EncryptionContext.NAME, attributes.get(CONTEXT).toStringUtf8());
     }
 
-    /** Digest of the customer's key; empty if the object has none. Gateways write the name in several ways. */
+    /**
+     * Returns the digest of the customer key, or an empty string if there is none. Gateways differ in how they
+     * capitalize the attribute name.
+     */
     static String customerMd5(Map<String, ByteString> attributes) {
         for (Map.Entry<String, ByteString> attribute : attributes.entrySet()) {
             if (attribute.getKey().equalsIgnoreCase(CUSTOMER_MD5)) return attribute.getValue().toStringUtf8();
@@ -60,17 +63,17 @@ public final class EncryptionAttributes {
     }
 
     /**
-     * Replaces the attributes of an upload by those of the object that its parts become.
+     * Converts an upload's attributes into those of the completed object.
      *
-     * @param attributes of the upload
-     * @param parts in their order
+     * @param attributes the upload's attributes, modified in place
+     * @param parts the parts, in order
      */
     public static void join(Map<String, ByteString> attributes, List<Entry> parts) {
         ByteString key = attributes.remove(UPLOAD_KEY);
         attributes.remove(UPLOAD_KIND);
         attributes.remove(UPLOAD_IV);
         if (key == null && customerMd5(attributes).isEmpty()) {
-            // Parts that a gateway of SeaweedFS has encrypted by a key management service: each chunk names its key.
+            // Parts that a SeaweedFS gateway encrypted with a KMS: each chunk identifies its own key.
             parts.stream().filter(part -> part.containsExtended(KMS_KEY)).findFirst()
                     .ifPresent(part -> attributes.put(KMS_KEY, part.getExtendedOrThrow(KMS_KEY)));
             return;
@@ -90,16 +93,16 @@ public final class EncryptionAttributes {
         return ByteString.copyFrom(Base64.getEncoder().encode(bytes.toByteArray()));
     }
 
-    /** The JSON in the attribute {@link #UPLOAD_KEY}. */
+    /** Decodes the JSON in the {@link #UPLOAD_KEY} attribute. */
     static ByteString uploadKey(ByteString base64) {
         return ByteString.copyFrom(Base64.getDecoder().decode(base64.toByteArray()));
     }
 
-    /** The initialization vector of an object or part; empty if it has none of its own. */
+    /** Returns the IV of an object or part, or an empty array if it has no single IV. */
     static byte[] iv(Entry entry) {
         ByteString ofCustomer = entry.getExtendedOrDefault(CUSTOMER_IV, ByteString.EMPTY);
         if (ofCustomer.size() == Aes.BLOCK_BYTES) return ofCustomer.toByteArray();
-        // Early releases of SeaweedFS wrote Base64.
+        // Early SeaweedFS releases stored it in Base64.
         if (!ofCustomer.isEmpty()) return Base64.getDecoder().decode(ofCustomer.toByteArray());
         ByteString key = entry.getExtendedOrDefault(SERVER_KEY, entry.getExtendedOrDefault(KMS_KEY, ByteString.EMPTY));
         if (!key.isEmpty()) return KeyRecord.parse(key).bytes("iv");

@@ -13,16 +13,21 @@ import java.util.Base64;
 import java.util.TreeMap;
 
 /**
- * Names and values that a client ties to the key of an object: with others, the key does not open. They are no secret. Immutable.
+ * Non-secret key-value pairs that a client binds to an object's key; the key cannot be unwrapped with a different
+ * context. Immutable.
  *
- * @param header as it was sent; empty if there is none
+ * @param header the header value as sent; empty if absent
  */
 record EncryptionContext(String header) {
     static final String NAME = "x-amz-server-side-encryption-context";
     static final EncryptionContext NONE = new EncryptionContext("");
     private static final String BUCKET = "aws:s3:arn";
 
-    /** @throws dev.kelpfs.s3.protocol.S3Exception if the header is no JSON of texts, in Base64 */
+    /**
+     * Parses the context from the request headers.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception if the header is not a Base64-encoded JSON object of strings
+     */
     static EncryptionContext of(HttpHeaders headers) {
         String header = headers.get(NAME, "");
         if (header.isEmpty()) return NONE;
@@ -50,7 +55,7 @@ record EncryptionContext(String header) {
         return S3Error.INVALID_ARGUMENT.failure("The header '" + NAME + "' must be a Base64-encoded JSON object with string values, and must not contain the reserved key " + BUCKET);
     }
 
-    /** The text that is authenticated with the key of an object: always the same for the same bucket and context. */
+    /** Returns the associated data for an object's key, which is deterministic for a given bucket and context. */
     String of(String bucket) {
         TreeMap<String, String> pairs = pairs();
         pairs.put(BUCKET, "arn:aws:s3:::" + bucket);

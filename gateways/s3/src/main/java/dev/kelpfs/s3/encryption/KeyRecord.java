@@ -15,17 +15,17 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What is stored about a key, as JSON: in an attribute of the object, and with each chunk. Immutable.
+ * Key metadata, stored as JSON in an object attribute and with each chunk. Immutable.
  *
  * <p>Source: docs/protocol/s3.md, Encryption.
  *
- * @param fields names, digests, Base64, and the text that is authenticated with the key
- * @param offset of a chunk in the stream that it was encrypted with; 0 if its own initialization vector begins there
+ * @param fields key names, digests, Base64 values and the key's associated data
+ * @param offset the chunk's offset in its cipher stream; 0 if its own IV starts at the chunk
  */
 record KeyRecord(Map<String, String> fields, long offset) {
     static final String ALGORITHM = "AES256";
     private static final String OFFSET = "partOffset";
-    /** The data key of a key management service, in the form of SeaweedFS. */
+    /** The field that holds a KMS data key, in SeaweedFS's format. */
     private static final String WRAPPED = "encryptedDataKey";
     private static final String ASSOCIATED = "associatedData";
 
@@ -33,7 +33,11 @@ record KeyRecord(Map<String, String> fields, long offset) {
         fields = Collections.unmodifiableMap(new TreeMap<>(fields));
     }
 
-    /** The key of an object, encrypted by the key of the server. @param associated authenticated with it; may be empty */
+    /**
+     * Creates a record for an object key wrapped by the server key.
+     *
+     * @param associated the associated data; may be empty
+     */
     static KeyRecord ofServer(String keyId, byte[] sealed, byte[] nonce, String associated) {
         Map<String, String> fields = new TreeMap<>(
                 Map.of("algorithm", ALGORITHM, "keyId", keyId, "encryptedDEK", text(sealed), "nonce", text(nonce)));
@@ -41,7 +45,7 @@ record KeyRecord(Map<String, String> fields, long offset) {
         return new KeyRecord(fields, 0);
     }
 
-    /** The same, encrypted by a data key of a key management service. */
+    /** Like {@link #ofServer}, but for a key wrapped by a KMS data key. */
     static KeyRecord ofService(String keyId, WrappedKey wrapped, byte[] sealed, byte[] nonce, String associated) {
         return new KeyRecord(Map.of("algorithm", Encryption.KMS, "keyId", keyId, WRAPPED, text(wrapped), "encryptedDEK", text(sealed),
                 "nonce", text(nonce), ASSOCIATED, associated), 0);
@@ -51,7 +55,11 @@ record KeyRecord(Map<String, String> fields, long offset) {
         return new KeyRecord(Map.of("algorithm", ALGORITHM, "keyMD5", md5), 0);
     }
 
-    /** @throws IllegalArgumentException if this is no such record */
+    /**
+     * Parses a record.
+     *
+     * @throws IllegalArgumentException if the JSON is not a key record
+     */
     static KeyRecord parse(ByteString json) {
         Struct all = struct(json);
         Map<String, String> fields = all.getFieldsMap().entrySet().stream().filter(field -> field.getValue().hasStringValue())
@@ -69,7 +77,7 @@ record KeyRecord(Map<String, String> fields, long offset) {
         return all.build();
     }
 
-    /** The same with the initialization vector of a content, and for the server's keys the commitment to the key. */
+    /** Returns a copy with the content's IV and, for server-managed keys, the key commitment. */
     KeyRecord with(byte[] key, byte[] iv) {
         Map<String, String> all = new TreeMap<>(fields);
         all.put("iv", text(iv));
@@ -78,18 +86,18 @@ record KeyRecord(Map<String, String> fields, long offset) {
     }
 
     /**
-     * The record of a chunk. Other gateways expect the vector of the chunk itself with a key of the server, and that of the
-     * whole stream with a key of the customer.
+     * Returns the record for a chunk. Other gateways expect the chunk's own IV for server-managed keys, and the IV of
+     * the whole stream for customer keys.
      *
-     * @param start of the chunk in the stream
+     * @param start the chunk's offset in the stream
      */
     KeyRecord ofChunk(byte[] key, byte[] iv, long start) {
-        // The key stands with the object alone, so that it can be encrypted anew.
+        // The wrapped key is stored only with the object, so that it can be rewrapped.
         if (isOfService()) return new KeyRecord(Map.of("algorithm", Encryption.KMS, "iv", text(Aes.counter(iv, start))), 0);
         return isOfCustomer() ? new KeyRecord(with(key, iv).fields, start) : with(key, Aes.counter(iv, start));
     }
 
-    /** The name of the key that protects it, as clients see it; empty for that of the server itself. */
+    /** Returns the client-visible name of the wrapping key, or an empty string for the server key. */
     String name() {
         String id = fields.getOrDefault("keyId", "");
         if (isOfService()) return id;
@@ -100,12 +108,12 @@ record KeyRecord(Map<String, String> fields, long offset) {
         return Encryption.KMS.equals(fields.get("algorithm"));
     }
 
-    /** Whether there is a data key of a key management service. */
+    /** Returns whether the record contains a KMS data key. */
     boolean isWrapped() {
         return fields.containsKey(WRAPPED);
     }
 
-    /** Whether the content has a key of its own, which the data key encrypts. */
+    /** Returns whether the content has a separate key, which the data key wraps. */
     boolean hasOwnKey() {
         return fields.containsKey("encryptedDEK");
     }
@@ -114,7 +122,11 @@ record KeyRecord(Map<String, String> fields, long offset) {
         return fields.getOrDefault(ASSOCIATED, "").getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The data key of the service. @throws IllegalArgumentException if it is damaged */
+    /**
+     * Returns the wrapped KMS data key.
+     *
+     * @throws IllegalArgumentException if it is corrupt
+     */
     WrappedKey wrapped() {
         Struct envelope = struct(ByteString.copyFrom(bytes(WRAPPED)));
         return new WrappedKey(text(envelope, "key_id"), text(envelope, "ciphertext"));
@@ -131,7 +143,7 @@ record KeyRecord(Map<String, String> fields, long offset) {
                 .put("version", 1).toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The JSON of a record with another data key, and otherwise unchanged, also in what only others know. */
+    /** Returns a record's JSON with the data key replaced, preserving everything else, including unknown fields. */
     ByteString replaced(ByteString json, WrappedKey wrapped) {
         return ByteString.copyFromUtf8(json.toStringUtf8().replace(fields.getOrDefault(WRAPPED, ""), text(wrapped)));
     }
@@ -140,7 +152,7 @@ record KeyRecord(Map<String, String> fields, long offset) {
         return fields.containsKey("keyMD5");
     }
 
-    /** @return an empty array if the field is missing */
+    /** Decodes a Base64 field; returns an empty array if it is missing. */
     byte[] bytes(String field) {
         return Base64.getDecoder().decode(fields.getOrDefault(field, ""));
     }
@@ -148,7 +160,7 @@ record KeyRecord(Map<String, String> fields, long offset) {
     ByteString toJson() {
         JsonObject json = new JsonObject();
         fields.forEach(json::put);
-        // Readers expect an integer, and a text in all other fields.
+        // Readers expect an integer here and strings in all other fields.
         if (isOfCustomer()) json.put(OFFSET, offset);
         return ByteString.copyFromUtf8(json.toString());
     }

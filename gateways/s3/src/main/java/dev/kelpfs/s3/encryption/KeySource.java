@@ -4,12 +4,13 @@ import dev.kelpfs.s3.kms.KmsSettings;
 import java.util.Optional;
 
 /**
- * Where the keys come from that encrypt the keys of objects. If all are empty, the key of the server is in the filer.
+ * The source of the key-encryption keys that wrap object keys. If all fields are empty, the server key is stored in the
+ * filer.
  *
- * @param key 32 bytes in hex
- * @param text any text, from which a key is derived
- * @param passphrase opens the key in the filer
- * @param service has the keys of the method {@code aws:kms}; if it is empty, they are derived from that of the server
+ * @param key a 32-byte key in hex
+ * @param text arbitrary text from which to derive a key
+ * @param passphrase unlocks the key stored in the filer
+ * @param service the KMS for {@code aws:kms} keys; if empty, they are derived from the server key
  */
 public record KeySource(String key, String text, String passphrase, Optional<KmsSettings> service) {
     public static final KeySource FILER = new KeySource("", "", "", Optional.empty());
@@ -18,7 +19,7 @@ public record KeySource(String key, String text, String passphrase, Optional<Kms
         return new KeySource(key, text, passphrase, changed);
     }
 
-    /** Without the secrets, so that they cannot get into logs. */
+    /** Omits the secrets to keep them out of logs. */
     @Override
     public String toString() {
         return "KeySource[" + (key.isEmpty() ? text.isEmpty() ? "filer" : "text" : "key") + ", " + service + "]";

@@ -3,7 +3,7 @@ package dev.kelpfs.s3.encryption;
 /**
  * The key of one object or upload.
  *
- * @param bytes 32 of them
- * @param sealed the key as the server stores it, encrypted; or the digest of a customer's key
+ * @param bytes the 32-byte key
+ * @param sealed the wrapped key as the server stores it, or the digest of a customer key
  */
 record ObjectKey(byte[] bytes, KeyRecord sealed) {}

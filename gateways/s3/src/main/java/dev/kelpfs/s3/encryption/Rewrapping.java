@@ -24,12 +24,14 @@ import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Has the data keys of stored objects encrypted by the latest versions of the keys of a key management service, so that older versions can
- * be given up. Content stays as it is, and the service does not show a key. For one thread.
+ * Rewraps the data keys of stored objects with the latest KMS key versions, so that older versions can be retired.
+ * Object content is untouched, and the KMS never exposes a plaintext key. Not thread-safe.
  */
 public final class Rewrapping {
     private static final int UNAVAILABLE = 503;
-    /** For a file that others are changing. The filer itself waits a while each time. */
+    /**
+     * Maximum attempts for a file that is being modified concurrently. The filer itself waits briefly on each attempt.
+     */
     private static final int TRIES = 5;
 
     private final FileTree files;
@@ -39,14 +41,18 @@ public final class Rewrapping {
     private long changed;
     private long failed;
 
-    /** @param problems is told of each object that stays as it was, and why */
+    /**
+     * Creates a rewrap job.
+     *
+     * @param problems called with each object that could not be rewrapped, and the reason
+     */
     public Rewrapping(FileTree files, KeyManagement service, BiConsumer<EntryPath, String> problems) {
         this.files = files;
         this.versions = service.latestVersions();
         this.problems = problems;
     }
 
-    /** Goes through a directory with all below it, and through versions and unfinished uploads. */
+    /** Processes a directory recursively, including versions and incomplete uploads. */
     public void run(EntryPath directory) throws IOException {
         try {
             files.list(directory, NameRange.ALL, entry -> {
@@ -58,12 +64,12 @@ public final class Rewrapping {
         }
     }
 
-    /** Objects, versions and uploads with keys of the service. */
+    /** Returns the number of objects, versions and uploads that use KMS keys. */
     public long objects() {
         return objects;
     }
 
-    /** Those that had keys of older versions. */
+    /** Returns how many of them were rewrapped from an older key version. */
     public long changed() {
         return changed;
     }
@@ -81,7 +87,7 @@ public final class Rewrapping {
             failed++;
             problems.accept(path, String.valueOf(busy.getMessage()));
         } catch (S3Exception | IllegalArgumentException refused) {
-            // Without the service there is nothing to go on with.
+            // There is no point in continuing while the KMS is unavailable.
             if (refused instanceof S3Exception known && known.status() == UNAVAILABLE) throw refused;
             failed++;
             problems.accept(path, String.valueOf(refused.getMessage()));
@@ -109,12 +115,16 @@ public final class Rewrapping {
         changed++;
     }
 
-    /** @return false if others are changing the file, and this is not the last try */
+    /**
+     * Tries to replace the keys.
+     *
+     * @return false if the file is being modified concurrently and this is not the last attempt
+     */
     private boolean isReplaced(EntryPath path, Map<String, WrappedKey> renewed, boolean isLast) throws IOException {
         try {
             files.change(List.of(path), changes -> {
                 Optional<Entry> now = changes.find(path);
-                // The object may have been replaced since, and has other keys then.
+                // The object may have been overwritten since, in which case it has different keys.
                 if (now.isPresent()) changes.put(path, withKeys(now.get(), json -> replaced(json, renewed)));
                 return now;
             });
@@ -131,7 +141,7 @@ public final class Rewrapping {
         return key == null ? json : record.replaced(json, key);
     }
 
-    /** The entry after a change of each record that can have a data key of the service. */
+    /** Returns the entry with a function applied to every record that can contain a KMS data key. */
     private static Entry withKeys(Entry entry, UnaryOperator<ByteString> change) {
         Entry.Builder next = entry.toBuilder();
         ByteString ofObject = entry.getExtendedOrDefault(EncryptionAttributes.KMS_KEY, ByteString.EMPTY);

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A range of an object that was encrypted as one stream: the whole object, or one of its parts. Pure.
+ * A range of an object that was encrypted as one stream: the whole object or one of its parts. Immutable.
  *
- * @param start first byte in the object
- * @param end one after the last byte
- * @param iv initialization vector of the stream
- * @param offset of the first byte in the stream
- * @param key if it has one of its own, as parts that SeaweedFS has encrypted by a key management service
+ * @param start the offset of the first byte in the object
+ * @param end the offset just past the last byte
+ * @param iv the stream's IV
+ * @param offset the offset of the first byte in the stream
+ * @param key the segment's own key, if any, as for parts that SeaweedFS encrypted with a KMS
  */
 record Segment(long start, long end, byte[] iv, long offset, Optional<KeyRecord> key) {
-    /** For each part: its end in the object (8 bytes), and its initialization vector (16 bytes). */
+    /** The attribute that holds, for each part, its end offset in the object (8 bytes) and its IV (16 bytes). */
     static final String PARTS = "Kelp-Encrypted-Parts";
     private static final int BYTES = Long.BYTES + Aes.BLOCK_BYTES;
 
@@ -28,7 +28,11 @@ record Segment(long start, long end, byte[] iv, long offset, Optional<KeyRecord>
         this(start, end, iv, offset, Optional.empty());
     }
 
-    /** The segments of an object, in their order. @param iv that of the whole object; empty if it has several */
+    /**
+     * Returns an object's segments in order.
+     *
+     * @param iv the IV of the whole object; empty if it has several
+     */
     static List<Segment> of(Entry object, byte[] iv) {
         ByteString parts = object.getExtendedOrDefault(PARTS, ByteString.EMPTY);
         if (!parts.isEmpty()) return parse(parts);
@@ -63,7 +67,7 @@ record Segment(long start, long end, byte[] iv, long offset, Optional<KeyRecord>
         return segments;
     }
 
-    /** The value of the attribute {@link #PARTS}. */
+    /** Encodes segments as the value of the {@link #PARTS} attribute. */
     static ByteString toAttribute(List<Segment> segments) {
         ByteBuffer bytes = ByteBuffer.allocate(segments.size() * BYTES);
         segments.forEach(segment -> bytes.putLong(segment.end).put(segment.iv));

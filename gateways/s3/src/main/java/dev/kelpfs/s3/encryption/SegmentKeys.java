@@ -2,7 +2,7 @@ package dev.kelpfs.s3.encryption;
 
 import java.io.IOException;
 
-/** Finds the key of each segment of an object. Most objects have one for all. */
+/** Looks up the key for each segment of an object. Most objects use a single key. */
 @FunctionalInterface
 interface SegmentKeys {
     byte[] of(Segment segment) throws IOException;

@@ -24,21 +24,21 @@ import javax.crypto.spec.HKDFParameterSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key of the server, which encrypts the keys of objects. It comes from the configuration, else from the filer, where the first use
- * creates it. Safe for all threads.
+ * Manages the server key, which wraps object keys. It comes from the configuration, or else from the filer, where it is
+ * created on first use. Thread-safe.
  *
- * <p>Source: docs/protocol/s3.md, The key of the server.
+ * <p>Source: docs/protocol/s3.md, Server key.
  */
 final class ServerKeys {
     private static final EntryPath FILE = EntryPath.parse("/etc/s3/sse_kek");
-    /** Keys of clusters that were made equal to this one, and former keys. */
+    /** Directory with former keys and the keys of clusters replicated with this one. */
     private static final EntryPath OTHERS = EntryPath.parse("/etc/s3/sse_kek.d");
     private static final byte[] WRAPPED = "SWv2".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] OLD_SALT = "seaweedfs-sse-s3-kek-wrapping-v1".getBytes(StandardCharsets.US_ASCII);
     private static final int SALT_BYTES = 32;
     private static final int FILE_MODE = 0600;
     private static final String KEY_ID = "sse-s3-key-1";
-    /** Begins the ids of keys that are derived for a name. */
+    /** ID prefix of keys that are derived for a name. */
     static final String NAMED = "kms/";
     private static final byte[] NOTHING = {};
 
@@ -56,10 +56,10 @@ final class ServerKeys {
     }
 
     /**
-     * Makes the key of a new object.
+     * Generates the key for a new object.
      *
-     * @param name of the key that encrypts it; empty for that of the server itself
-     * @param associated has to be the same when the key is opened; may be empty
+     * @param name the name of the wrapping key; empty for the server key itself
+     * @param associated associated data that must match when the key is unwrapped; may be empty
      */
     ObjectKey next(String name, String associated) throws IOException {
         byte[] key = bytes(Aes.KEY_BYTES);
@@ -69,7 +69,7 @@ final class ServerKeys {
         return new ObjectKey(key, KeyRecord.ofServer(id, sealed, nonce, associated));
     }
 
-    /** The key of the server, or the one of this name that is derived from it. */
+    /** Returns the server key, or the key derived from it for a named ID. */
     private static byte[] named(byte[] key, String id) {
         return id.startsWith(NAMED) ? derived(key, new byte[0], id) : key;
     }
@@ -80,11 +80,15 @@ final class ServerKeys {
         return bytes;
     }
 
-    /** The key of a stored object. @throws IOException if the key of the server is another one now, or the record is damaged */
+    /**
+     * Unwraps the key of a stored object.
+     *
+     * @throws IOException if the server key has changed or the record is corrupt
+     */
     byte[] open(KeyRecord stored) throws IOException {
         List<byte[]> known = keys(false);
         Optional<byte[]> opened = open(stored, known);
-        // Another cluster may have brought its key since.
+        // Another cluster's key may have been replicated since.
         if (opened.isEmpty()) opened = open(stored, others());
         if (opened.isPresent()) return opened.get();
         throw new IOException("the object was encrypted with a key that matches neither s3.sse in security.toml nor " + FILE);
@@ -96,13 +100,17 @@ final class ServerKeys {
                 return Optional.of(Aes.open(named(key, stored.fields().getOrDefault("keyId", "")), stored.bytes("nonce"),
                         stored.bytes("encryptedDEK"), stored.associated()));
             } catch (GeneralSecurityException | IllegalArgumentException another) {
-                // The next key may be the right one.
+                // Try the next key.
             }
         }
         return Optional.empty();
     }
 
-    /** The key for new objects first. @param creates whether to create one if there is none */
+    /**
+     * Returns the known keys, starting with the one for new objects.
+     *
+     * @param creates whether to create a key if there is none
+     */
     private synchronized List<byte[]> keys(boolean creates) throws IOException {
         if (keys != null && !keys.isEmpty()) return keys;
         List<byte[]> found = new ArrayList<>();
@@ -119,7 +127,7 @@ final class ServerKeys {
         return file.isEmpty() ? Optional.empty() : Optional.of(in(file.get()));
     }
 
-    /** All keys that the filer has now, also such as were replaced. */
+    /** Returns all keys currently in the filer, including replaced ones. */
     private List<byte[]> others() throws IOException {
         List<Entry> all = new ArrayList<>();
         files.find(FILE).ifPresent(all::add);
@@ -129,7 +137,7 @@ final class ServerKeys {
             try {
                 found.add(in(file));
             } catch (IOException closed) {
-                // It needs the passphrase of another cluster. The caller says that no key fits.
+                // This key needs another cluster's passphrase. The caller reports it if no key matches.
             }
         }
         return found;
@@ -171,7 +179,7 @@ final class ServerKeys {
                 .setAttributes(FuseAttributes.newBuilder().setMtime(now).setCrtime(now).setFileMode(FILE_MODE))
                 .setContent(ByteString.copyFromUtf8(text)).build();
         boolean isMine = files.change(List.of(FILE), changes -> {
-            // Another gateway may have created one at the same time.
+            // Another gateway may have created one concurrently.
             boolean isMissing = changes.find(FILE).isEmpty();
             if (isMissing) changes.put(FILE, file);
             return isMissing;
@@ -199,7 +207,7 @@ final class ServerKeys {
         return derived(text.getBytes(StandardCharsets.UTF_8), salt, info);
     }
 
-    /** HKDF with SHA-256 (RFC 5869). */
+    /** Derives a key using HKDF with SHA-256 (RFC 5869). */
     private static byte[] derived(byte[] secret, byte[] salt, String info) {
         try {
             HKDFParameterSpec.Builder extract = HKDFParameterSpec.ofExtract().addIKM(secret);

@@ -10,19 +10,19 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Keys of objects that a key management service protects. Each is encrypted by a data key of the service, together with bucket and
- * encryption context: the service itself would not notice others. Safe for all threads.
+ * Manages object keys that are protected by a KMS. Each is wrapped by a KMS data key, with the bucket and encryption
+ * context as associated data, because the KMS itself would not detect a mismatch. Thread-safe.
  *
- * <p>Source: docs/protocol/s3.md, Keys of a key management service.
+ * <p>Source: docs/protocol/s3.md, KMS keys.
  *
- * @param service empty if this gateway has none
+ * @param service the KMS; empty if this gateway has none
  */
 record ServiceKeys(Optional<KeyManagement> service, RandomGenerator random) {
     /**
-     * Makes the key of a new object.
+     * Generates the key for a new object.
      *
-     * @param id of the key that protects it, as the client has sent it
-     * @param hasBucketKey whether the data key may be that of other objects of the bucket, which saves a call
+     * @param id the KMS key ID, as sent by the client
+     * @param hasBucketKey whether the data key may be shared with other objects in the bucket, which saves a call
      */
     ObjectKey next(String id, String bucket, EncryptionContext context, boolean hasBucketKey) {
         String name = required().name(id);
@@ -36,10 +36,10 @@ record ServiceKeys(Optional<KeyManagement> service, RandomGenerator random) {
         return new ObjectKey(key, KeyRecord.ofService(id.isEmpty() ? name : id, protecting.wrapped(), sealed, nonce, associated));
     }
 
-    /** The key of a stored object. */
+    /** Unwraps the key of a stored object. */
     byte[] open(KeyRecord stored) {
         byte[] opened = required().open(stored.wrapped());
-        // SeaweedFS encrypts content by the data key itself.
+        // SeaweedFS encrypts content directly with the data key.
         if (!stored.hasOwnKey()) return opened;
         try {
             return Aes.open(opened, stored.bytes("nonce"), stored.bytes("encryptedDEK"), stored.associated());

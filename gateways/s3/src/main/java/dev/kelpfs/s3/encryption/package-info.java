@@ -1,5 +1,6 @@
 /**
- * Encrypts and decrypts objects, with a key of the server or of the customer. Start at {@link dev.kelpfs.s3.encryption.Encryption}.
+ * Encrypts and decrypts objects with server-managed or customer-provided keys. Start at
+ * {@link dev.kelpfs.s3.encryption.Encryption}.
  *
  * <p>Source: docs/protocol/s3.md, Encryption.
  */

@@ -6,26 +6,26 @@ import dev.kelpfs.wire.filer.Entry;
 import java.util.Optional;
 
 /**
- * The request that has changed an object. {@link OriginFileTree} stores it with the object, because readers of the log of changes need it
- * later. Immutable.
+ * Identifies the request that changed an object. {@link OriginFileTree} stores it with the object, because change log
+ * consumers need it later. Immutable.
  *
- * @param type what the request does
- * @param request its id
- * @param address of the client; empty if the gateway itself did it
- * @param user name of the caller; empty if the gateway itself did it
+ * @param type the kind of change
+ * @param request the request ID
+ * @param address the client's address; empty for changes made by the gateway itself
+ * @param user the caller's name; empty for changes made by the gateway itself
  */
 public record EventOrigin(EventType type, String request, String address, String user) {
     private static final String ATTRIBUTE = "Kelp-Event-Origin";
     private static final int FIELDS = 4;
     private static final ScopedValue<EventOrigin> CURRENT = ScopedValue.newInstance();
 
-    /** Something that changes objects. */
+    /** Work that modifies objects. */
     @FunctionalInterface
     public interface Work<T, E extends Exception> {
         T run() throws E;
     }
 
-    /** What an operation does with an object; empty if nobody is told of that. */
+    /** Returns the event type for an operation, or empty if it emits no event. */
     public static Optional<EventType> typeOf(S3Operation operation) {
         return switch (operation) {
             case PUT_OBJECT -> Optional.of(EventType.PUT);
@@ -40,7 +40,7 @@ public record EventOrigin(EventType type, String request, String address, String
         };
     }
 
-    /** Notes this origin with all objects that the work changes. */
+    /** Runs the work, recording this origin on every object it changes. */
     public <T, E extends Exception> T during(Work<T, E> work) throws E {
         return ScopedValue.where(CURRENT, this).<T, E>call(work::run);
     }
@@ -49,7 +49,7 @@ public record EventOrigin(EventType type, String request, String address, String
         return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
     }
 
-    /** The origin of the latest change that has one. */
+    /** Returns the most recent origin recorded in an entry. */
     static Optional<EventOrigin> of(Entry entry) {
         String[] fields = entry.getExtendedOrDefault(ATTRIBUTE, ByteString.EMPTY).toStringUtf8().split(" ", FIELDS);
         if (fields.length < FIELDS) return Optional.empty();
@@ -60,7 +60,7 @@ public record EventOrigin(EventType type, String request, String address, String
     }
 
     Entry noteIn(Entry entry) {
-        // Only the last field may have blanks.
+        // Only the last field may contain spaces.
         return entry.toBuilder()
                 .putExtended(ATTRIBUTE, ByteString.copyFromUtf8(String.join(" ", type.text(), request, address, user))).build();
     }

@@ -5,19 +5,19 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Says which events of a bucket a target gets. Immutable.
+ * A rule that selects the bucket events to send to a target. Immutable.
  *
- * @param id unique in the bucket
- * @param form the element that it has in documents
- * @param arn name of the target
- * @param events names such as {@code s3:ObjectCreated:*}
- * @param filter which keys it is about
+ * @param id the rule ID, unique within the bucket
+ * @param form the XML element that represents the rule
+ * @param arn the target's ARN
+ * @param events event names such as {@code s3:ObjectCreated:*}
+ * @param filter the keys that the rule applies to
  */
 public record EventRule(String id, Form form, String arn, List<String> events, Filter filter) {
-    /** The extended attribute of a bucket with all its rules, as an XML document; missing without any. */
+    /** The bucket attribute that holds all rules as an XML document; absent if there are none. */
     public static final String ATTRIBUTE = "s3-bucket-notification-configuration-xml";
 
-    /** The kinds of targets that AWS tells apart. Here they are all the same. */
+    /** The target types that AWS distinguishes. Kelp treats them all alike. */
     public enum Form {
         QUEUE("QueueConfiguration", "Queue"),
         TOPIC("TopicConfiguration", "Topic"),
@@ -32,22 +32,22 @@ public record EventRule(String id, Form form, String arn, List<String> events, F
         }
     }
 
-    /** The start and the end of keys; empty for any. */
+    /** A key prefix and suffix; an empty string matches any key. */
     public record Filter(String prefix, String suffix) {
-        /** Every key. */
+        /** Matches every key. */
         public static final Filter ALL = new Filter("", "");
 
         public boolean fits(String key) {
             return key.startsWith(prefix) && key.endsWith(suffix);
         }
 
-        /** Whether there can be a key that fits both. */
+        /** Returns whether some key can match both filters. */
         boolean overlaps(Filter other) {
             return (prefix.startsWith(other.prefix) || other.prefix.startsWith(prefix))
                     && (suffix.endsWith(other.suffix) || other.suffix.endsWith(suffix));
         }
 
-        /** Names in small letters: clients of MinIO find no rule to remove otherwise. */
+        /** Writes the filter with lowercase names; otherwise MinIO clients cannot find the rule to remove. */
         private void write(XmlWriter xml) {
             if (equals(ALL)) return;
             xml.open("Filter").open("S3Key");
@@ -61,12 +61,12 @@ public record EventRule(String id, Form form, String arn, List<String> events, F
         events = List.copyOf(events);
     }
 
-    /** Whether the target gets this event. */
+    /** Returns whether this rule matches an event. */
     public boolean wants(EventType type, String key) {
         return events.stream().anyMatch(type::isIn) && filter.fits(key);
     }
 
-    /** Whether some event would be sent twice to the same target. */
+    /** Returns whether some event would be sent to the same target twice. */
     boolean overlaps(EventRule other) {
         return TargetArn.parse(arn).map(TargetArn::id).equals(TargetArn.parse(other.arn).map(TargetArn::id))
                 && filter.overlaps(other.filter)

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Reads and writes the document with the event rules of a bucket. Pure. */
+/** Parses and serializes a bucket's notification configuration. Stateless. */
 public final class EventRules {
-    /** The name of the document. */
+    /** The document's root element. */
     public static final String ROOT = "NotificationConfiguration";
     private static final String READS = "s3:ObjectAccessed:";
     private static final List<String> NEVER = List.of(READS, "s3:BucketCreated:", "s3:BucketRemoved:", "s3:ObjectRestore:",
@@ -29,13 +29,17 @@ public final class EventRules {
 
     private EventRules() {}
 
-    /** The rules of a bucket. */
+    /** Returns a bucket's rules. */
     public static List<EventRule> of(Entry bucket) {
         ByteString stored = bucket.getExtendedOrDefault(EventRule.ATTRIBUTE, ByteString.EMPTY);
         return stored.isEmpty() ? List.of() : parse(stored.toByteArray());
     }
 
-    /** @throws S3Exception MalformedXML, InvalidArgument, or NotImplemented for what is not built */
+    /**
+     * Parses and validates a notification configuration.
+     *
+     * @throws S3Exception MalformedXML, InvalidArgument, or NotImplemented for unsupported features
+     */
     public static List<EventRule> parse(byte[] document) {
         XmlElement root = XmlElement.parse(document, ROOT);
         if (root.child("EventBridgeConfiguration").isPresent()) {
@@ -58,7 +62,8 @@ public final class EventRules {
     }
 
     /**
-     * The rule of a client that listens. It may also name events of MinIO that never happen here, such as reads, as its clients do unasked.
+     * Returns the rule for a listening client. It may include MinIO events that never occur here, such as reads,
+     * because MinIO clients request them by default.
      *
      * @throws S3Exception InvalidArgument
      */
@@ -81,7 +86,7 @@ public final class EventRules {
         }
         Filter filter = filter(element);
         String id = element.text("Id");
-        // Tools compare what they read with what they sent, so that the id of a rule without one must not change.
+        // Tools compare what they read back with what they sent, so a generated ID must be stable.
         String made = HexFormat.of().formatHex(Md5.of((arn + events + filter).getBytes(StandardCharsets.UTF_8)));
         return new EventRule(id.isEmpty() ? made : id, form, arn, events, filter);
     }
@@ -117,7 +122,7 @@ public final class EventRules {
         return S3Error.INVALID_ARGUMENT.failure(message);
     }
 
-    /** The document with these rules. */
+    /** Serializes rules as an XML document. */
     public static String document(List<EventRule> rules) {
         XmlWriter xml = XmlWriter.document(ROOT);
         rules.forEach(rule -> rule.write(xml));

@@ -3,9 +3,10 @@ package dev.kelpfs.s3.event;
 import java.util.Arrays;
 
 /**
- * What can happen to an object.
+ * Object event types.
  *
- * <p>Source: https://docs.aws.amazon.com/AmazonS3/latest/userguide/notification-how-to-event-types-and-destinations.html.
+ * <p>Source:
+ * https://docs.aws.amazon.com/AmazonS3/latest/userguide/notification-how-to-event-types-and-destinations.html.
  */
 public enum EventType {
     PUT("ObjectCreated:Put"),
@@ -28,22 +29,22 @@ public enum EventType {
         this.text = text;
     }
 
-    /** The name in messages, such as {@code ObjectCreated:Put}. */
+    /** Returns the name used in messages, such as {@code ObjectCreated:Put}. */
     public String text() {
         return text;
     }
 
-    /** The name in rules, such as {@code s3:ObjectCreated:Put}. */
+    /** Returns the name used in rules, such as {@code s3:ObjectCreated:Put}. */
     public String ruleName() {
         return SERVICE + text;
     }
 
-    /** Whether a rule for this name is about it, such as {@code s3:ObjectCreated:*}. */
+    /** Returns whether this type matches an event name in a rule, such as {@code s3:ObjectCreated:*}. */
     public boolean isIn(String name) {
         return name.equals(ruleName()) || name.equals(SERVICE + text.substring(0, text.indexOf(':')) + ":*");
     }
 
-    /** Whether something can happen that has this name. */
+    /** Returns whether a name matches any supported event type. */
     static boolean isKnown(String name) {
         return Arrays.stream(values()).anyMatch(type -> type.isIn(name));
     }
@@ -52,7 +53,7 @@ public enum EventType {
         return ordinal() <= COMPLETION.ordinal();
     }
 
-    /** Whether the content of the object stays. */
+    /** Returns whether this event leaves the object's content unchanged. */
     boolean isOfAttributes() {
         return this == NEW_TAGS || this == NO_TAGS || this == ACL;
     }

@@ -23,22 +23,27 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds out what the changes of files mean for objects. What the gateways do by the way is left out: notes that a version is not the latest
- * one any more, or a null version that a delete marker has replaced. For one thread, which passes the changes in their order.
+ * Translates file changes into object events. Ignores the gateways' internal bookkeeping, such as marking a version as
+ * no longer the latest, or removing a null version that a delete marker replaced. Not thread-safe; changes must be
+ * passed in order.
  */
 public final class ObjectChanges {
     private final String buckets;
-    /** The object that was noted last with the request that is about to delete it, and that request. */
+    /** The object most recently stamped with the request that is about to delete it, together with that request. */
     private String noted = "";
-    /** The object that just got a delete marker in place of its null version, and the request. */
+    /** The object whose null version was just replaced by a delete marker, together with the request. */
     private String marked = "";
 
-    /** @param buckets the directory that holds the buckets */
+    /**
+     * Creates a translator.
+     *
+     * @param buckets the directory that contains the buckets
+     */
     public ObjectChanges(EntryPath buckets) {
         this.buckets = buckets + "/";
     }
 
-    /** The events for a change in the log of the filer; mostly one, or none. */
+    /** Returns the events for one entry in the filer's change log; usually one or none. */
     public List<ObjectEvent> of(SubscribeMetadataResponse change) {
         EventNotification event = change.getEventNotification();
         String target = event.getNewParentPath().isEmpty() ? change.getDirectory() : event.getNewParentPath();
@@ -53,7 +58,7 @@ public final class ObjectChanges {
         return compare(before, after, change.getTsNs());
     }
 
-    /** The objects in an entry by their keys, and the origin that is noted there. */
+    /** The objects in an entry, by key, and the origin recorded in it. */
     private record Side(String bucket, Map<String, StoredObject> objects, Optional<EventOrigin> origin) {
         static final Side NONE = new Side("", Map.of(), Optional.empty());
     }
@@ -114,12 +119,12 @@ public final class ObjectChanges {
         return bucket + "/" + key + " " + origin.map(EventOrigin::request).orElse("");
     }
 
-    /** Empty if the request has written something else in place of the object. */
+    /** Returns the event type for a removal, or empty if the request replaced the object with something else. */
     private static Optional<EventType> removal(Optional<EventOrigin> cause) {
         if (cause.isEmpty()) return Optional.of(EventType.DELETION);
         return switch (cause.get().type()) {
             case EXPIRY -> Optional.of(EventType.EXPIRY);
-            // The old name of a renamed object.
+            // COPY is the old key of a renamed object.
             case DELETION, COPY -> Optional.of(EventType.DELETION);
             default -> Optional.empty();
         };
@@ -132,8 +137,8 @@ public final class ObjectChanges {
     }
 
     /**
-     * Whether there is new content, or what was there was stored again. The filer stores the same content in other ways by itself. Some
-     * programs note times in seconds, so that two of their writes can have the same.
+     * Returns whether the object was written, with new or identical content. The filer may restructure unchanged
+     * content on its own, and some clients record times in whole seconds, so two writes can share a timestamp.
      */
     private static boolean isWritten(StoredObject old, StoredObject now, Optional<EventOrigin> origin) {
         if (old.modified().equals(now.modified()) && old.bytes() == now.bytes()) return false;

@@ -14,11 +14,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Something that has happened to an object. Immutable.
+ * An event on an object. Immutable.
  *
- * @param object as it is now, or was before it was deleted
- * @param nanos time of the change in the filer's log, in nanoseconds since 1970; no two changes have the same
- * @param origin the request that did it; empty if it did not come over S3
+ * @param object the object's current state, or its last state before deletion
+ * @param nanos the time of the change in the filer's log, in nanoseconds since the epoch; unique per change
+ * @param origin the request that caused it; empty if it did not come through S3
  */
 public record ObjectEvent(EventType type, String bucket, StoredObject object, long nanos, Optional<EventOrigin> origin) {
     private static final String VERSION = "2.1";
@@ -28,22 +28,25 @@ public record ObjectEvent(EventType type, String bucket, StoredObject object, lo
     }
 
     /**
-     * The message for a target, as AWS sends it. Beside the record it has the fields by which programs for MinIO find the key.
+     * Returns the message for a target in the AWS format, plus the fields that MinIO consumers use to find the key.
      *
-     * @param settings the entry of the bucket
-     * @param rule id of the rule that the event fits
+     * @param settings the bucket's entry
+     * @param rule the ID of the matching rule
      */
     public String message(Entry settings, String rule) {
         return JsonObject.of(json -> json.put("EventName", type.ruleName()).put("Key", bucket + "/" + key())
                 .raw("Records", JsonText.array(List.of(record(settings, rule, type.text())))));
     }
 
-    /** The same for programs that listen as MinIO has it: they tell events by names that begin with {@code s3:}. */
+    /** Like {@link #message}, but for MinIO-style listeners, which expect event names to start with {@code s3:}. */
     public String heard(Entry settings) {
         return JsonObject.of(json -> json.raw("Records", JsonText.array(List.of(record(settings, "", type.ruleName())))));
     }
 
-    /** Source: https://docs.aws.amazon.com/AmazonS3/latest/userguide/notification-content-structure.html. */
+    /**
+     * Builds one event record. Source:
+     * https://docs.aws.amazon.com/AmazonS3/latest/userguide/notification-content-structure.html.
+     */
     private String record(Entry settings, String rule, String name) {
         String inBucket = JsonObject.of(json -> json.put("name", bucket)
                 .raw("ownerIdentity", JsonObject.of(owner -> owner.put("principalId", ObjectAttributes.owner(settings))))

@@ -12,8 +12,8 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * Notes the origin of changes with the objects of buckets that tell somebody of their events. An object that is about to be deleted gets
- * the note, too, in the same step: the log of changes then has it with what was deleted.
+ * Records the origin of each change on objects in buckets that have event notifications. An object about to be deleted
+ * is stamped too, in the same transaction, so that the change log carries the origin with the deleted entry.
  */
 public final class OriginFileTree extends ForwardingFileTree {
     public OriginFileTree(FileTree files) {

@@ -1,7 +1,7 @@
 /**
- * Events about the objects of buckets. {@link dev.kelpfs.s3.event.ObjectChanges} reads them from the filer's log of changes, so none is
- * lost, and changes by other programs count, too. {@link dev.kelpfs.s3.event.EventRule} says which target gets which events. Sends nothing
- * itself.
+ * Bucket event notifications. {@link dev.kelpfs.s3.event.ObjectChanges} derives events from the filer's change log, so
+ * none are lost and changes by non-S3 clients are included. {@link dev.kelpfs.s3.event.EventRule} routes events to
+ * targets. This package does not deliver them.
  *
  * <p>Source: docs/protocol/s3.md, Events.
  */

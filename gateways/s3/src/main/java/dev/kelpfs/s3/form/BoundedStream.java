@@ -5,7 +5,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** The content of a file whose length must be within limits. Otherwise a read fails, and nothing is stored. */
+/** Enforces size limits on an uploaded file. If they are violated, a read fails and nothing is stored. */
 final class BoundedStream extends FilterInputStream {
     private final long least;
     private final long most;

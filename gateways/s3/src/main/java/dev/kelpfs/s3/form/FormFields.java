@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The fields of an upload form, up to its file. What follows the file is not read, as in S3.
+ * The fields of an upload form that precede the file. As in S3, anything after the file is ignored.
  *
- * @param values by name in lower case, with one character for each byte
- * @param fileName as the browser sent it, without directories; empty if it sent none
- * @param content of the file
+ * @param values the fields by lowercase name, with one character per byte
+ * @param fileName the file name sent by the browser, without directories; empty if there is none
+ * @param content the file's content
  */
 record FormFields(Map<String, String> values, String fileName, InputStream content) {
     private static final int MOST_BYTES = 1 << 20;
@@ -51,12 +51,12 @@ record FormFields(Map<String, String> values, String fileName, InputStream conte
         throw S3Error.INVALID_ARGUMENT.failure("POST requires exactly one file upload per request.");
     }
 
-    /** A field without decoding, with one character for each byte; empty if it is missing. */
+    /** Returns a field undecoded, with one character per byte, or an empty string if it is missing. */
     String raw(String name) {
         return values.getOrDefault(name, "");
     }
 
-    /** A field as text; empty if it is missing. */
+    /** Returns a field decoded as UTF-8, or an empty string if it is missing. */
     String text(String name) {
         return new String(raw(name).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }

@@ -37,14 +37,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The operation PostObject: an upload by an HTML form. Safe for all threads. */
+/** Handles PostObject, an upload from an HTML form. Thread-safe. */
 public final class FormUpload {
     private static final Set<String> HEADERS = Set.of(
             "cache-control", "content-disposition", "content-encoding", "content-language", "content-md5", "expires", "x-amz-acl",
             "x-amz-storage-class", "x-amz-tagging", "x-amz-website-redirect-location");
     private static final List<String> HEADER_GROUPS = List.of(
             "x-amz-grant-", "x-amz-meta-", "x-amz-object-lock-", "x-amz-server-side-encryption", PostPolicy.CHECKSUMS);
-    /** Fields about the signature, and one about who pays, which nobody does here. */
+    /**
+     * Accepted fields that are not object headers: the signature fields, and requester pays, which has no effect here.
+     */
     private static final Set<String> OTHERS = Set.of(
             "x-amz-algorithm", "x-amz-credential", "x-amz-date", "x-amz-request-payer", "x-amz-security-token", "x-amz-signature");
 
@@ -99,7 +101,9 @@ public final class FormUpload {
         return stored.describeNew(response(form, call.bucket(), sentKey, url, stored));
     }
 
-    /** What policies ask for. The headers of the request itself have no effect on the object. */
+    /**
+     * Returns the headers that policies are evaluated against. The request's own headers have no effect on the object.
+     */
     private static HttpHeaders asked(Request request, FormFields form, HttpHeaders headers) {
         HttpHeaders asked = headers.copy();
         for (String name : List.of("user-agent", "referer")) request.header(name).ifPresent(value -> asked.set(name, value));
@@ -107,7 +111,11 @@ public final class FormUpload {
         return asked;
     }
 
-    /** The fields that are headers in other uploads. @throws S3Exception for one that would have no effect */
+    /**
+     * Converts the form fields that are headers in other uploads.
+     *
+     * @throws S3Exception if a field would be silently ignored
+     */
     private static HttpHeaders headers(FormFields form) {
         HttpHeaders headers = new DefaultHttpHeaders();
         try {

@@ -18,26 +18,34 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The signed policy of an upload form: its expiration, and the allowed fields. Immutable.
+ * The signed policy of an upload form, with its expiration and the allowed fields. Immutable.
  *
- * @param leastBytes smallest file allowed
- * @param mostBytes largest file allowed
+ * @param minBytes the minimum file size
+ * @param maxBytes the maximum file size
  */
 record PostPolicy(Instant expiration, List<Rule> rules, long leastBytes, long mostBytes) {
-    /** The start of the names of fields about the checksum of the file. They need no rule, because they only verify what arrives. */
+    /** Prefix of the checksum fields. They need no rule, because they only verify the received data. */
     static final String CHECKSUMS = "x-amz-checksum-";
 
     /** Fields that are allowed without a rule. */
     private static final Set<String> FREE = Set.of("policy", "signature", "awsaccesskeyid", "x-amz-signature", "file");
 
-    /** The required value or prefix of a field. @param field in lower case */
+    /**
+     * Requires a field to have a given value or prefix.
+     *
+     * @param field the lowercase field name
+     */
     record Rule(String field, String value, boolean isPrefix) {
         boolean holds(String given) {
             return isPrefix ? given.startsWith(value) : given.equals(value);
         }
     }
 
-    /** @param base64 the field {@code policy} */
+    /**
+     * Parses a policy.
+     *
+     * @param base64 the value of the {@code policy} field
+     */
     static PostPolicy parse(String base64) {
         Struct.Builder document = Struct.newBuilder();
         try {
@@ -105,7 +113,11 @@ record PostPolicy(Instant expiration, List<Rule> rules, long leastBytes, long mo
         return S3Error.INVALID_POLICY_DOCUMENT.failure("Invalid Policy: " + reason);
     }
 
-    /** Checks the form. @throws S3Exception AccessDenied if the policy has expired, or a field violates it */
+    /**
+     * Validates a form against this policy.
+     *
+     * @throws S3Exception AccessDenied if the policy has expired or a field violates it
+     */
     void require(FormFields form, String bucket, String key, Instant now) {
         if (!now.isBefore(expiration)) throw denied("Policy expired.");
         for (Rule rule : rules) {

@@ -1,7 +1,7 @@
 /**
- * Uploads by forms of web pages. Start at {@link dev.kelpfs.s3.form.FormUpload}.
+ * Browser-based uploads using HTML forms. Start at {@link dev.kelpfs.s3.form.FormUpload}.
  *
- * <p>Source: docs/protocol/s3.md, Uploads by forms.
+ * <p>Source: docs/protocol/s3.md, POST uploads.
  */
 @NullMarked
 package dev.kelpfs.s3.form;

@@ -1,13 +1,13 @@
 package dev.kelpfs.s3.kms;
 
 /**
- * A key that encrypts the keys of objects.
+ * A key that wraps object keys.
  *
- * @param bytes 32 of them, which are only in memory
- * @param wrapped what is stored of it
+ * @param bytes the 32-byte plaintext key, held only in memory
+ * @param wrapped the encrypted form that is stored
  */
 public record DataKey(byte[] bytes, WrappedKey wrapped) {
-    /** Without the key, so that it cannot get into logs. */
+    /** Omits the key to keep it out of logs. */
     @Override
     public String toString() {
         return "DataKey[" + wrapped + "]";

@@ -4,13 +4,17 @@ import dev.kelpfs.core.Ticker;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 
-/** The end of the time that a request has for the service, however many calls it needs. Immutable. */
+/** The deadline shared by all KMS calls of one request. Immutable. */
 record Deadline(Ticker ticker, long endNanos) {
     static Deadline in(Ticker ticker, Duration time) {
         return new Deadline(ticker, ticker.nanos() + time.toNanos());
     }
 
-    /** The time that is left, more than none. @throws HttpTimeoutException if there is none */
+    /**
+     * Returns the remaining time, which is always positive.
+     *
+     * @throws HttpTimeoutException if the deadline has passed
+     */
     Duration left() throws HttpTimeoutException {
         long nanos = endNanos - ticker.nanos();
         if (nanos <= 0) throw new HttpTimeoutException("timed out");

@@ -19,17 +19,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Data keys that the transit engine of OpenBao or Vault protects. Those that were used lately are in memory, never on a disk. Safe for all
- * threads; calls block for a limited time.
+ * Manages data keys protected by the OpenBao or Vault transit engine. Recently used keys are cached in memory, never on
+ * disk. Thread-safe; calls block for a bounded time.
  *
- * <p>All methods throw an {@link S3Exception}: 503 while the service is sealed or away, 400 for a key that cannot be used.
+ * <p>All methods throw {@link S3Exception}: 503 while the KMS is sealed or unreachable, and 400 for an unusable key.
  */
 public final class KeyManagement implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KeyManagement.class);
     private static final int KEY_BYTES = 32;
     private static final int CALLS = 32;
     private static final Duration PACE = Duration.ofSeconds(30);
-    /** How long a shared key is used without a question whether it was deleted. */
+    /** How long a shared key is used before checking again that it has not been deleted. */
     private static final Duration CONFIRMED = Duration.ofSeconds(2);
     private static final int BAD_REQUEST = 400;
     private static final int FORBIDDEN = 403;
@@ -40,13 +40,17 @@ public final class KeyManagement implements AutoCloseable {
     private final KmsConnection connection;
     private final KmsLogin login;
     private final Semaphore calls = new Semaphore(CALLS, true);
-    /** By their ciphertexts. */
+    /** Unwrapped keys, by ciphertext. */
     private final RecentKeys<byte[]> opened;
     private final RecentKeys<SharedKey> ofBuckets;
     private final PeriodicTask renewal;
     private volatile boolean isAway;
 
-    /** A data key for the objects of a bucket. @param seen when the service has last shown that it can open it, in nanoseconds */
+    /**
+     * A data key shared by the objects of a bucket.
+     *
+     * @param seen when the KMS last confirmed that it can unwrap the key, in nanoseconds
+     */
     private record SharedKey(DataKey key, AtomicLong seen) {}
 
     private KeyManagement(KmsSettings settings, Ticker ticker) {
@@ -60,7 +64,7 @@ public final class KeyManagement implements AutoCloseable {
                 Thread.ofVirtual().name("kelp-kms-renewal").factory(), ticker, PACE, this::renew);
     }
 
-    /** Needs no response of the service, which may be away for now. */
+    /** Starts the client. Succeeds even if the KMS is currently unreachable. */
     public static KeyManagement start(KmsSettings settings, Ticker ticker) {
         KeyManagement started = new KeyManagement(settings, ticker);
         if (settings.address().getScheme().equals("http") && !settings.address().getHost().matches("localhost|127\\..*|\\[::1]")) {
@@ -71,7 +75,7 @@ public final class KeyManagement implements AutoCloseable {
         return started;
     }
 
-    /** What a client has chosen by its id of a key: the name at the engine. */
+    /** Resolves a client-supplied key ID to a transit engine key name. */
     public String name(String id) {
         if (KeyNames.isDefault(id)) {
             if (!settings.defaultKey().isEmpty()) return KeyNames.of(settings.defaultKey()).orElseThrow();
@@ -80,7 +84,11 @@ public final class KeyManagement implements AutoCloseable {
         return KeyNames.of(id).orElseThrow(() -> S3Error.KMS_NOT_FOUND.failure("Invalid keyId '" + id + "'"));
     }
 
-    /** A new data key. @param name of the key that protects it */
+    /**
+     * Generates a new data key.
+     *
+     * @param name the name of the KMS key that wraps it
+     */
     public DataKey create(String name) {
         Response response = call("datakey/plaintext", name, new JsonObject().put("bits", KEY_BYTES * 8));
         DataKey key = new DataKey(key(response), wrapped(name, response));
@@ -88,7 +96,7 @@ public final class KeyManagement implements AutoCloseable {
         return key;
     }
 
-    /** The same for all objects of a bucket, for some minutes. */
+    /** Like {@link #create}, but returns a key that all objects of a bucket share for a few minutes. */
     public DataKey ofBucket(String bucket, String name) {
         Optional<SharedKey> known = ofBuckets.find(bucket + "/" + name);
         if (known.isPresent()) {
@@ -101,8 +109,7 @@ public final class KeyManagement implements AutoCloseable {
     }
 
     /**
-     * Asks from time to time whether the service can still open a shared key. What is stored under a key that was deleted meanwhile would
-     * be lost.
+     * Periodically verifies that the KMS can still unwrap a shared key. Data stored under a deleted key would be lost.
      */
     private void confirm(String name, SharedKey shared) {
         long seen = shared.seen.get();
@@ -111,7 +118,7 @@ public final class KeyManagement implements AutoCloseable {
         try {
             key(call("decrypt", wrapped.name(), new JsonObject().put("ciphertext", wrapped.ciphertext())));
         } catch (S3Exception refused) {
-            // A service that is away or sealed will come back with its keys.
+            // An unreachable or sealed KMS still has its keys.
             if (refused.status() == UNAVAILABLE) return;
             ofBuckets.forget(name);
             opened.forget(wrapped.ciphertext());
@@ -119,7 +126,7 @@ public final class KeyManagement implements AutoCloseable {
         }
     }
 
-    /** The bytes of a stored key. */
+    /** Unwraps a stored key. */
     public byte[] open(WrappedKey key) {
         Optional<byte[]> known = opened.find(key.ciphertext());
         if (known.isPresent()) return known.get();
@@ -128,7 +135,7 @@ public final class KeyManagement implements AutoCloseable {
         return bytes;
     }
 
-    /** Encrypts stored keys anew. For one thread. */
+    /** Returns a rewrapper for stored keys. The result is not thread-safe. */
     public RenewedKeys latestVersions() {
         return new RenewedKeys(this::rewrap, ticker);
     }
@@ -157,7 +164,7 @@ public final class KeyManagement implements AutoCloseable {
         MemoryReads.requireWaiting();
         Deadline deadline = Deadline.in(ticker, settings.timeout());
         try {
-            // While it is away, few requests wait for it, so that the threads are there for others.
+            // While the KMS is down, fail fast instead of queueing, to keep threads free for other requests.
             long patience = isAway ? 0 : settings.timeout().toNanos();
             if (!calls.tryAcquire(patience, TimeUnit.NANOSECONDS)) throw away("too many pending calls", "");
         } catch (InterruptedException stopped) {
@@ -181,7 +188,7 @@ public final class KeyManagement implements AutoCloseable {
         String token = login.token(deadline);
         Response response = connection.post(path, body, token, deadline);
         if (response.status() == FORBIDDEN && !login.isValid(token, deadline)) {
-            // It has ended.
+            // The token has expired.
             token = login.insteadOf(token, deadline);
             response = connection.post(path, body, token, deadline);
         }
@@ -206,9 +213,13 @@ public final class KeyManagement implements AutoCloseable {
         return S3Error.KMS_INVALID_STATE.failure("Key '" + name + "' cannot be used: " + problem);
     }
 
-    /** @param detail for the log alone */
+    /**
+     * Marks the KMS as unavailable and returns the error for the client.
+     *
+     * @param detail extra information for the log only
+     */
     private S3Exception away(String reason, String detail) {
-        // Once, not for each request.
+        // Log once per outage, not per request.
         if (!isAway) LOG.warn("the KMS at {} is unavailable: {} {}", settings.address(), reason, detail);
         isAway = true;
         return S3Error.SERVICE_UNAVAILABLE.failure("The key management service is unavailable: " + reason + ". Please try again.");
@@ -221,7 +232,7 @@ public final class KeyManagement implements AutoCloseable {
         try {
             login.renew(Deadline.in(ticker, settings.timeout()));
         } catch (S3Exception refused) {
-            // It was logged, and is tried again.
+            // Already logged; the next run retries.
         } catch (IOException failed) {
             if (!renewal.isClosed()) away("no response", failed.toString());
         }

@@ -4,21 +4,21 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The names of keys, as clients of AWS write them and as the transit engine has them. Pure. */
+/** Converts AWS key IDs to transit engine key names. Stateless. */
 final class KeyNames {
-    /** The key that AWS takes if a client names none. */
+    /** The key that AWS uses when a client specifies none. */
     private static final String DEFAULT = "alias/aws/s3";
     private static final Pattern ID = Pattern.compile(
             "(?:arn:aws[a-z-]*:kms:[a-z0-9-]*:[0-9]*:)?(?:key/|alias/)?([A-Za-z0-9_](?:[A-Za-z0-9_.-]*[A-Za-z0-9_])?)");
 
     private KeyNames() {}
 
-    /** Whether a client leaves the choice to the server. */
+    /** Returns whether an ID selects the server's default key. */
     static boolean isDefault(String id) {
         return id.isEmpty() || id.equals(DEFAULT) || (id.startsWith("arn:") && id.endsWith(":" + DEFAULT));
     }
 
-    /** The name at the engine: the last part of an ARN or alias. Empty if no key can have it. */
+    /** Returns the transit key name, which is the last part of an ARN or alias, or empty if the ID is invalid. */
     static Optional<String> of(String id) {
         Matcher parts = ID.matcher(id);
         return parts.matches() ? Optional.of(parts.group(1)) : Optional.empty();

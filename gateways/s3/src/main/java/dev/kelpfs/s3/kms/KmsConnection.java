@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
-/** Calls the HTTP interface of OpenBao or Vault. Safe for all threads; each call blocks until its deadline at most. */
+/** HTTP client for OpenBao or Vault. Thread-safe; each call blocks no longer than its deadline. */
 final class KmsConnection implements AutoCloseable {
     private static final int MOST_BYTES = 1 << 16;
 
@@ -34,28 +34,32 @@ final class KmsConnection implements AutoCloseable {
     KmsConnection(KmsSettings settings) {
         this.settings = settings;
         this.client = settings.connections().http().client().connectTimeout(settings.timeout())
-                // A server of OpenBao that does not lead may send callers to the one that does.
+                // An OpenBao standby may redirect to the leader.
                 .followRedirects(HttpClient.Redirect.NORMAL)
                 .executor(task -> Thread.ofVirtual().name("kelp-kms").start(task)).build();
     }
 
-    /** What the service said. @param document empty if it has none */
+    /**
+     * A KMS response.
+     *
+     * @param document the JSON body; empty if there is none
+     */
     record Response(int status, Struct document) {
         boolean isOk() {
             return status == 200 || status == 204;
         }
 
-        /** Whether the service is sealed, starting or busy, so that the same call may succeed later. */
+        /** Returns whether the KMS is sealed, starting or busy, so that a retry may succeed. */
         boolean mayPass() {
             return status >= 500 || status == 429;
         }
 
-        /** A member of the document; with all of its members empty if it is missing. */
+        /** Returns a nested object of the document, or an empty one if it is missing. */
         Struct part(String name) {
             return document.getFieldsOrDefault(name, Value.getDefaultInstance()).getStructValue();
         }
 
-        /** What went wrong, in the words of the service. */
+        /** Returns the error text reported by the KMS. */
         String problem() {
             String errors = document.getFieldsOrDefault("errors", Value.getDefaultInstance()).getListValue().getValuesList().stream()
                     .map(Value::getStringValue).map(String::strip).filter(each -> !each.isEmpty()).collect(Collectors.joining("; "));
@@ -64,11 +68,11 @@ final class KmsConnection implements AutoCloseable {
     }
 
     /**
-     * Makes a call. All of them can be made twice.
+     * Sends a POST request. All calls are safe to retry.
      *
-     * @param path below {@code /v1/}
-     * @param token of the caller; empty for none
-     * @throws IOException if there is no response in time
+     * @param path the path under {@code /v1/}
+     * @param token the caller's token; empty for none
+     * @throws IOException if there is no response before the deadline
      */
     Response post(String path, JsonObject body, String token, Deadline deadline) throws IOException {
         return send(request(path, token).POST(BodyPublishers.ofString(body.toString())), deadline);
@@ -91,14 +95,14 @@ final class KmsConnection implements AutoCloseable {
         } catch (ConnectException | HttpTimeoutException | InterruptedIOException away) {
             throw away;
         } catch (IOException broken) {
-            // An open connection ends with the process at the other end, which may be back already.
+            // A pooled connection breaks when the server restarts, and it may already be back up.
             return sendOnce(request, deadline);
         }
     }
 
     private Response sendOnce(HttpRequest.Builder request, Deadline deadline) throws IOException {
         Duration left = deadline.left();
-        // The limit of the client itself does not count for the body.
+        // The HTTP client's own timeout does not cover the body.
         CompletableFuture<HttpResponse<byte[]>> response = client.sendAsync(
                 request.timeout(left).build(), BodyHandlers.limiting(BodyHandlers.ofByteArray(), MOST_BYTES));
         try {
@@ -122,7 +126,7 @@ final class KmsConnection implements AutoCloseable {
         try {
             if (body.length > 0) JsonFormat.parser().merge(new String(body, UTF_8), document);
         } catch (InvalidProtocolBufferException otherText) {
-            // From a proxy in between. The status says enough.
+            // Probably from a proxy; the status is sufficient.
             return Struct.getDefaultInstance();
         }
         return document.build();

@@ -15,17 +15,17 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The token by which the service knows this gateway, and its renewal. Safe for all threads. */
+/** Obtains and renews the token that authenticates this gateway to the KMS. Thread-safe. */
 final class KmsLogin {
     private static final Logger LOG = LoggerFactory.getLogger(KmsLogin.class);
     private static final int FORBIDDEN = 403;
-    /** For a token that does not say when it ends. */
+    /** Lease assumed for a token that reports no expiry. */
     private static final long LONG_LEASE_SECONDS = Duration.ofHours(2).toSeconds();
 
     private final KmsConnection connection;
     private final Credentials credentials;
     private final Ticker ticker;
-    /** Held during a login, so that there is one at a time. */
+    /** Serializes logins. */
     private final ReentrantLock lock = new ReentrantLock();
     private String token = "";
     private long renewalNanos;
@@ -56,14 +56,14 @@ final class KmsLogin {
         }
     }
 
-    /** The token for a call. */
+    /** Returns the current token, logging in if necessary. */
     String token(Deadline deadline) throws IOException {
         return locked(deadline, () -> {
             if (token.isEmpty()) logIn(deadline);
         });
     }
 
-    /** A new token in place of one that was refused; the same if there is no other. */
+    /** Returns a replacement for a rejected token, or the same token if there is no other. */
     String insteadOf(String refused, Deadline deadline) throws IOException {
         return locked(deadline, () -> {
             if (token.equals(refused)) logIn(deadline);
@@ -89,13 +89,13 @@ final class KmsLogin {
         renewAfter(response.part("auth"));
     }
 
-    /** In the middle of the lease, so that there is time to try again. */
+    /** Schedules renewal halfway through the lease, which leaves time to retry. */
     private void renewAfter(Struct lease) {
         long seconds = (long) lease.getFieldsOrDefault("lease_duration", Value.getDefaultInstance()).getNumberValue();
         renewalNanos = ticker.nanos() + TimeUnit.SECONDS.toNanos(seconds > 0 ? seconds : LONG_LEASE_SECONDS) / 2;
     }
 
-    /** Makes the token last longer, if it is time. Takes a new one from its file. */
+    /** Renews the token if that is due, and picks up a new token from its file. */
     void renew(Deadline deadline) throws IOException {
         locked(deadline, () -> {
             boolean isReplaced = credentials.role().isEmpty() && !token.equals(credentials.secret().read());
@@ -115,7 +115,7 @@ final class KmsLogin {
         });
     }
 
-    /** Whether the service knows a token, whatever it may be used for. */
+    /** Returns whether the KMS recognizes a token, regardless of its permissions. */
     boolean isValid(String known, Deadline deadline) throws IOException {
         return connection.get("auth/token/lookup-self", known, deadline).isOk();
     }

@@ -12,17 +12,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The member {@code kms} of a file of identities, where SeaweedFS has what is in {@code security.toml} here. */
+/**
+ * Reads the {@code kms} section of an identities file, where SeaweedFS keeps the settings that Kelp has in
+ * {@code security.toml}.
+ */
 public final class KmsSection {
     private static final String NAME = "kms";
 
     private KmsSection() {}
 
     /**
-     * The settings of the service in such a file; empty if it has none.
+     * Returns the KMS settings in an identities file, or empty if it has none.
      *
-     * @param identities the text of the file
-     * @throws ConfigurationException as of {@link KmsSettings#of}
+     * @param identities the file's content
+     * @throws ConfigurationException see {@link KmsSettings#of}
      */
     public static Optional<KmsSettings> read(String identities, TextFileReader files) throws ConfigurationException {
         Struct.Builder document = Struct.newBuilder();

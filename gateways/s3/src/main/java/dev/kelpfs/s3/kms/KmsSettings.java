@@ -20,18 +20,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Where the key management service is, and how it knows this gateway.
+ * The KMS endpoint and the credentials that this gateway uses for it.
  *
- * <p>Source: docs/protocol/s3.md, Keys of a key management service.
+ * <p>Source: docs/protocol/s3.md, KMS keys.
  *
- * @param address as in {@code https://bao.example.com:8200}
- * @param mount path of the transit engine
- * @param defaultKey for clients that name none; empty if they must
- * @param timeout after which a request does not wait any more
+ * @param address the KMS URL, such as {@code https://bao.example.com:8200}
+ * @param mount the mount path of the transit engine
+ * @param defaultKey the key for clients that specify none; empty to require one
+ * @param timeout how long a request waits for the KMS
  */
 public record KmsSettings(
         URI address, String mount, String defaultKey, Credentials credentials, Connections connections, Duration timeout) {
-    /** The keys of {@code security.toml}. */
+    /** The KMS keys in {@code security.toml}. */
     public static final List<KnownKey> KEYS = Stream.of(
                     KnownKey.read("kms", "default_provider"),
                     KnownKey.read("kms.providers.*", "type", "address", "transit_path", "default_key", "token", "token_file", "role_id",
@@ -42,36 +42,36 @@ public record KmsSettings(
 
     private static final String PROVIDERS = "kms.providers.";
     private static final String TYPE = ".type";
-    /** Keys that are derived from that of the server. */
+    /** Provider type for keys derived from the server key. */
     private static final String SERVER = "server";
     private static final Set<String> TRANSIT = Set.of("transit", "openbao", "vault");
     private static final int MOST_SECONDS = 60;
 
-    /** A secret that its file may have anew at any time. */
+    /** Reads a secret from a file that may be rotated at any time. */
     @FunctionalInterface
     public interface Secret {
         String read() throws IOException;
     }
 
     /**
-     * How the service knows this gateway.
+     * Credentials for the KMS.
      *
-     * @param role id of an AppRole that the secret belongs to; empty if the secret is a token
+     * @param role the ID of the AppRole that the secret belongs to; empty if the secret is a token
      */
     public record Credentials(String role, Secret secret) {}
 
     /**
-     * How the service is called.
+     * Connection settings for the KMS.
      *
-     * @param files of the certificates, which can be read again
+     * @param files the certificate files, which can be reloaded
      */
     public record Connections(PeerHttpSettings http, TlsSettings files) {}
 
     /**
-     * Reads the settings; empty if no service is configured.
+     * Reads the settings; returns empty if no KMS is configured.
      *
-     * @param files reads the secrets and certificates that they name
-     * @throws ConfigurationException if they are incomplete, or of a service that cannot be used
+     * @param files reads the secrets and certificates that the settings refer to
+     * @throws ConfigurationException if the settings are incomplete or the provider type is unsupported
      */
     public static Optional<KmsSettings> of(Configuration configuration, TextFileReader files) throws ConfigurationException {
         String name = provider(configuration);
@@ -99,13 +99,13 @@ public record KmsSettings(
                 connections(configuration, section, address, files), Duration.ofSeconds(seconds)));
     }
 
-    /** The name of the section that counts; empty if there is none. */
+    /** Returns the name of the active provider section, or an empty string if there is none. */
     private static String provider(Configuration configuration) throws ConfigurationException {
         String chosen = configuration.text("kms.default_provider", "");
         if (!chosen.isEmpty()) return chosen;
         Set<String> all = configuration.keysInFiles().stream().filter(key -> key.startsWith(PROVIDERS) && key.endsWith(TYPE))
                 .map(key -> key.substring(PROVIDERS.length(), key.length() - TYPE.length()))
-                // The sample has a section without an address.
+                // The sample configuration has a section without an address.
                 .filter(name -> !TRANSIT.contains(configuration.text(PROVIDERS + name + TYPE, ""))
                         || !configuration.text(PROVIDERS + name + ".address", "").isEmpty())
                 .collect(Collectors.toSet());
@@ -161,7 +161,7 @@ public record KmsSettings(
         return new Connections(tls.outgoingHttp(), tls);
     }
 
-    /** Without the credentials, so that they cannot get into logs. */
+    /** Omits the credentials to keep them out of logs. */
     @Override
     public String toString() {
         return "KmsSettings[" + address + "/v1/" + mount + "]";

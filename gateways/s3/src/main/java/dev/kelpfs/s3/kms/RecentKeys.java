@@ -8,10 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Remembers keys, so that not every request costs a call: a limited number of them for a limited time, in memory only. Safe for all
- * threads.
- */
+/** An in-memory key cache, bounded by size and age, that avoids a KMS call for every request. Thread-safe. */
 final class RecentKeys<T> {
     static final int MOST = 1000;
     static final Duration LIFE = Duration.ofMinutes(5);
@@ -19,7 +16,7 @@ final class RecentKeys<T> {
     private record Kept<T>(T key, long sinceNanos) {}
 
     private final Ticker ticker;
-    /** Those that were used last are at the end. Guarded by this. */
+    /** Entries in LRU order, most recently used last. */
     @GuardedBy("this")
     private final Map<String, Kept<T>> byName = new LinkedHashMap<>(16, 0.75f, true);
 

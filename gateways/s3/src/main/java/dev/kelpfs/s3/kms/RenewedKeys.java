@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Has stored keys encrypted by the latest versions of the service's keys. The service shows none of them. For one thread. */
+/** Rewraps stored keys with the latest KMS key versions. The KMS never exposes their plaintext. Not thread-safe. */
 public final class RenewedKeys {
     private final UnaryOperator<WrappedKey> service;
-    /** By the names of the service's keys. */
+    /** The latest known version, by KMS key name. */
     private final Map<String, Long> latest = new HashMap<>();
-    /** Objects of a bucket can share a key. */
+    /** Cached results, since the objects of a bucket can share a key. */
     private final RecentKeys<WrappedKey> renewed;
 
     RenewedKeys(UnaryOperator<WrappedKey> service, Ticker ticker) {
@@ -19,7 +19,7 @@ public final class RenewedKeys {
         this.renewed = new RecentKeys<>(ticker);
     }
 
-    /** The same key by the latest version; empty if that is what it has. */
+    /** Returns the key wrapped with the latest version, or empty if it already is. */
     public Optional<WrappedKey> renewed(WrappedKey key) {
         if (key.version() >= latest.getOrDefault(key.name(), Long.MAX_VALUE)) return Optional.empty();
         Optional<WrappedKey> known = renewed.find(key.ciphertext());

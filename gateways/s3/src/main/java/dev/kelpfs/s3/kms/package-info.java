@@ -1,7 +1,8 @@
 /**
- * Keys that a key management service protects: the transit engine of OpenBao or Vault. Start at {@link dev.kelpfs.s3.kms.KeyManagement}.
+ * Keys protected by a KMS, namely the OpenBao or Vault transit engine. Start at
+ * {@link dev.kelpfs.s3.kms.KeyManagement}.
  *
- * <p>Source: docs/protocol/s3.md, Keys of a key management service.
+ * <p>Source: docs/protocol/s3.md, KMS keys.
  */
 @NullMarked
 package dev.kelpfs.s3.kms;

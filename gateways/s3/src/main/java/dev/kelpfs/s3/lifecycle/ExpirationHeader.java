@@ -19,23 +19,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells in responses when a lifecycle rule will delete the object: the header {@code x-amz-expiration}. Safe for all threads. */
+/**
+ * Adds the {@code x-amz-expiration} header, which reports when a lifecycle rule will delete the object. Thread-safe.
+ */
 public final class ExpirationHeader {
     private static final Logger LOG = LoggerFactory.getLogger(ExpirationHeader.class);
     private static final int MOST_DOCUMENTS = 1000;
     private static final int FIRST_REDIRECTION = 300;
-    /** Dates in headers have four digits for the year. */
+    /** Dates in headers have four-digit years. */
     private static final Instant END_OF_DATES = Instant.parse("+10000-01-01T00:00:00Z");
 
     private final ObjectTree objects;
-    /** Parsed rules by their document. */
+    /** Cache of parsed rules, keyed by document. */
     private final Map<ByteString, List<LifecycleRule>> known = new ConcurrentHashMap<>();
 
     public ExpirationHeader(ObjectTree objects) {
         this.objects = objects;
     }
 
-    /** The same handler, with the header in its successful responses. */
+    /** Wraps a handler so that its successful responses include the header. */
     public S3Handler addTo(S3Handler handler) {
         return call -> {
             Response response = handler.handle(call);
@@ -55,7 +57,7 @@ public final class ExpirationHeader {
                     .filter(latest -> version.isEmpty() || version.equals(latest.versionId()))
                     .flatMap(latest -> describe(rules(document), latest));
         } catch (IOException | S3Exception failed) {
-            // The request itself has succeeded.
+            // The request itself succeeded, so just omit the header.
             LOG.warn("cannot read the lifecycle rules of bucket {}: {}", call.bucket(), failed.getMessage());
             return Optional.empty();
         }
@@ -67,13 +69,13 @@ public final class ExpirationHeader {
             try {
                 return LifecycleRules.ofStored(unknown.toByteArray());
             } catch (S3Exception wrong) {
-                // Nothing expires by them, and each run of the rules says so.
+                // Invalid rules expire nothing, and every lifecycle run logs the problem.
                 return List.of();
             }
         });
     }
 
-    /** Names the rule by which the object expires first. */
+    /** Returns the header value for the rule that expires the object first. */
     private static Optional<String> describe(List<LifecycleRule> rules, StoredObject object) {
         Instant first = END_OF_DATES;
         String value = "";

@@ -15,9 +15,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the lifecycle rules of a bucket to its keys. The latest version expires like by a deletion: in buckets with
- * versioning a delete marker takes its place. Others are deleted for good, unless their object lock protects them. What stays can
- * get another storage class.
+ * Applies a bucket's lifecycle rules to its keys. Expiring the current version works like a delete, so in versioned
+ * buckets it creates a delete marker. Noncurrent versions are deleted permanently unless Object Lock protects them.
+ * Remaining versions may transition to another storage class.
  */
 final class KeyExpiry {
     private final ObjectTree objects;
@@ -32,7 +32,7 @@ final class KeyExpiry {
         this.now = now;
     }
 
-    /** @return how many versions expired */
+    /** Applies the rules to one key and returns the number of expired versions. */
     long apply(String key, BucketWalk.Versions versions) throws IOException {
         Expired expired = new Expired();
         versions.forEach((version, isLatest) -> {
@@ -52,7 +52,10 @@ final class KeyExpiry {
         return count;
     }
 
-    /** A version, when it was written, and the storage class that it gets. Without versioning, all objects of a key have the same id. */
+    /**
+     * A pending transition: the version, its write time and the target storage class. The time is needed because
+     * without versioning, all objects under a key share one ID.
+     */
     private record Move(String id, long writtenSeconds, String storageClass) {}
 
     /** Collects the expired versions of one key. */
@@ -90,7 +93,10 @@ final class KeyExpiry {
         return rules.stream().anyMatch(rule -> rule.expires(object, now));
     }
 
-    /** Checks the rules again in the deleting transaction, because the object may have been replaced in the meantime. */
+    /**
+     * Expires the current version. Rechecks the rules inside the transaction, because the object may have been
+     * overwritten.
+     */
     private boolean deleteLatest(String key) throws IOException {
         String owner = ObjectAttributes.owner(objects.requireBucket(bucket));
         return change(key, changes -> {
@@ -100,7 +106,7 @@ final class KeyExpiry {
         });
     }
 
-    /** Deletes a version, unless it is protected, or became the latest in the meantime. */
+    /** Deletes a noncurrent version, unless it is protected or has since become current. */
     private boolean deleteNoncurrent(String key, String id) throws IOException {
         return change(key, changes -> {
             Optional<StoredObject> version = objects.find(changes, at(key), id);
@@ -111,7 +117,7 @@ final class KeyExpiry {
         });
     }
 
-    /** Gives a version another storage class, unless it was replaced in the meantime. */
+    /** Changes a version's storage class, unless it has since been overwritten. */
     private void move(String key, Move wanted) throws IOException {
         change(key, changes -> {
             Optional<StoredObject> version = objects.find(changes, at(key), wanted.id);
@@ -122,7 +128,7 @@ final class KeyExpiry {
         });
     }
 
-    /** Deletes a delete marker if no other version is left. */
+    /** Deletes a delete marker if it is the only remaining version. */
     private boolean deleteMarker(StoredObject marker) throws IOException {
         if (rules.stream().noneMatch(rule -> rule.removes(marker, now))) return false;
         return change(marker.key(), changes -> {

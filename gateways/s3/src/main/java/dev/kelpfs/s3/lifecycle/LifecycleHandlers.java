@@ -10,12 +10,12 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.List;
 
-/** Reads and changes the lifecycle rules of buckets. Safe for all threads. */
+/** Handlers for a bucket's lifecycle configuration. Thread-safe. */
 public final class LifecycleHandlers {
-    /** The extended attribute with the rules as an XML document. */
+    /** The extended attribute that holds the rules as an XML document. */
     static final String ATTRIBUTE = "s3-bucket-lifecycle-configuration-xml";
     private static final String LEAST_SIZE = "x-amz-transition-default-minimum-object-size";
-    /** Small objects stay, whatever the storage class. Terraform waits until it reads this. */
+    /** Small objects never transition, whatever the storage class. Terraform waits until it reads this value back. */
     private static final String FOR_ALL_CLASSES = "all_storage_classes_128K";
 
     private final BucketSettings settings;
@@ -41,7 +41,10 @@ public final class LifecycleHandlers {
         return Response.of(200).header(LEAST_SIZE, FOR_ALL_CLASSES);
     }
 
-    /** Keeps a document as it was sent, because tools compare what they read with it, up to empty elements. Only missing ids are added. */
+    /**
+     * Returns the document to store. It is kept as sent, because tools compare what they read back down to empty
+     * elements; only missing IDs are added.
+     */
     private static ByteString stored(byte[] sent) {
         List<LifecycleRule> rules = LifecycleRules.parse(sent);
         boolean hasIds = XmlElement.parse(sent, "LifecycleConfiguration").children("Rule").stream()

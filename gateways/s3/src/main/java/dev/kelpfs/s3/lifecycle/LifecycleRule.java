@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One rule. Immutable; every method is pure.
+ * A lifecycle rule. Immutable; no method has side effects.
  *
- * @param filter the objects to which it applies
- * @param abortDays after which unfinished uploads are deleted; 0 for never
- * @param transitions at most one for each storage class, apart for the latest versions and for others
- * @param day how long one is; shorter while operators try what their rules do
+ * @param filter the objects that the rule applies to
+ * @param abortDays the days after which incomplete uploads are aborted; 0 for never
+ * @param transitions at most one per storage class, separately for current and noncurrent versions
+ * @param day the length of a day, which can be shortened to test rules
  */
 record LifecycleRule(
         String id, boolean isEnabled, Filter filter, Expiration expiration, Noncurrent noncurrent, long abortDays,
@@ -28,32 +28,32 @@ record LifecycleRule(
     }
 
     /**
-     * When the latest versions expire.
+     * The expiration of current versions.
      *
-     * @param days after which they do; 0 for never
-     * @param date from which on they do
-     * @param removesMarkers whether delete markers are removed as soon as no other version is left
+     * @param days the age at which they expire; 0 for never
+     * @param date the date from which they expire
+     * @param removesMarkers whether a delete marker is removed once it is the only remaining version
      */
     record Expiration(long days, Optional<Instant> date, boolean removesMarkers) {
         static final Expiration NEVER = new Expiration(0, Optional.empty(), false);
     }
 
     /**
-     * When the versions expire that are not the latest.
+     * The expiration of noncurrent versions.
      *
-     * @param days after which they do, counted from when the next version was written; 0 for at once
-     * @param kept number of the newest ones that stay in any case
+     * @param days the days after the next version was written until they expire; 0 for immediately
+     * @param kept the number of newest noncurrent versions that are always retained
      */
     record Noncurrent(long days, long kept) {
         static final Noncurrent NEVER = new Noncurrent(0, 0);
     }
 
     /**
-     * The objects to which a rule applies: those that match all conditions.
+     * Selects the objects that match all of its conditions.
      *
-     * @param moreThan bytes that an object must have more than; -1 for any
-     * @param lessThan bytes that it must have less than
-     * @param isOldForm whether the document has the prefix in the rule itself
+     * @param moreThan the exclusive minimum size in bytes; -1 for none
+     * @param lessThan the exclusive maximum size in bytes
+     * @param isLegacy whether the document has the prefix directly in the rule
      */
     record Filter(String prefix, Map<String, String> tags, long moreThan, long lessThan, boolean isOldForm) {
         Filter {
@@ -70,29 +70,32 @@ record LifecycleRule(
         return expiry(object).filter(end -> !now.isBefore(end)).isPresent();
     }
 
-    /** When the latest version expires; empty if it does not by this rule. */
+    /** Returns when the current version expires, or empty if this rule does not expire it. */
     Optional<Instant> expiry(StoredObject object) {
         if (!isEnabled || !filter.matches(object)) return Optional.empty();
         return expiration.days > 0 ? Optional.of(end(object.modified(), expiration.days, day)) : expiration.date;
     }
 
-    /** Whether to remove a delete marker that is the only version of its object. */
+    /** Returns whether to remove a delete marker that is the only version of its object. */
     boolean removes(StoredObject marker, Instant now) {
         return (isEnabled && expiration.removesMarkers && filter.matches(marker)) || expires(marker, now);
     }
 
     /**
-     * Whether a version expires that is not the latest.
+     * Returns whether a noncurrent version has expired.
      *
      * @param since when the next version was written
-     * @param newer number of versions between this one and the latest
+     * @param newer the number of versions between this one and the current one
      */
     boolean expires(StoredObject version, Instant since, long newer, Instant now) {
         return isEnabled && !noncurrent.equals(Noncurrent.NEVER) && newer >= noncurrent.kept && filter.matches(version)
                 && (noncurrent.days == 0 || !now.isBefore(end(since, noncurrent.days, day)));
     }
 
-    /** The storage class that a version should have by now; empty if the rule does not say. Parameters as of {@link Transition#isDue}. */
+    /**
+     * Returns the storage class that a version should have by now, or empty if this rule specifies none. The parameters
+     * are the same as for {@link Transition#isDue}.
+     */
     Optional<String> storageClass(StoredObject version, boolean isLatest, Instant since, long newer, Instant now) {
         if (!isEnabled || transitions.isEmpty() || !filter.matches(version) || !Transition.isWorthwhile(version, filter)) {
             return Optional.empty();
@@ -105,7 +108,10 @@ record LifecycleRule(
         return isEnabled && abortDays > 0 && key.startsWith(filter.prefix) && !now.isBefore(end(begun, abortDays, day));
     }
 
-    /** As in S3, the time is rounded up to the next midnight (UTC). Days of any length are counted from that of 1970. */
+    /**
+     * Returns the time a number of days later, rounded up to the next midnight UTC as in S3. Days of any length are
+     * aligned to the epoch.
+     */
     static Instant end(Instant begin, long days, Duration day) {
         long seconds = day.toSeconds();
         long exact = begin.getEpochSecond() + (begin.getNano() > 0 ? 1 : 0);

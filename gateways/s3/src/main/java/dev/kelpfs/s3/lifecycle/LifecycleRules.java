@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The document {@code LifecycleConfiguration}. Pure. Unsupported actions are refused. */
+/** Parses and serializes the {@code LifecycleConfiguration} document, rejecting unsupported actions. Stateless. */
 final class LifecycleRules {
     private static final int MAX_RULES = 1000;
     private static final int MAX_ID_CHARACTERS = 255;
@@ -29,7 +29,11 @@ final class LifecycleRules {
 
     private LifecycleRules() {}
 
-    /** Reads what a client sends. @throws dev.kelpfs.s3.protocol.S3Exception if a rule is wrong or not supported */
+    /**
+     * Parses a document sent by a client.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception if a rule is invalid or unsupported
+     */
     static List<LifecycleRule> parse(byte[] document) {
         List<XmlElement> elements = elements(document);
         List<LifecycleRule> rules = rules(elements);
@@ -37,7 +41,7 @@ final class LifecycleRules {
         throw S3Error.MALFORMED_XML.failure("a rule requires a Filter; use an empty one to match all objects");
     }
 
-    /** The same for the rules of a bucket. SeaweedFS stored some without a filter too; they are for all objects. */
+    /** Like {@link #parse}, but for stored rules. SeaweedFS stored some without a filter; they apply to all objects. */
     static List<LifecycleRule> ofStored(byte[] document) {
         return rules(elements(document));
     }
@@ -108,7 +112,7 @@ final class LifecycleRules {
         return days;
     }
 
-    /** An object that has expired cannot move any more. */
+    /** Checks that transitions come before expiration, since an expired object cannot transition. */
     private static void requireOrder(LifecycleRule rule) {
         for (Transition each : rule.transitions()) {
             long end = each.isOfNoncurrent() ? rule.noncurrent().days() : rule.expiration().days();
@@ -169,7 +173,7 @@ final class LifecycleRules {
         return days;
     }
 
-    /** The schema has 32 bits for it. */
+    /** Parses a day count, which the schema limits to 32 bits. */
     private static long dayNumber(XmlElement element) {
         long days = number(element);
         if (days <= Integer.MAX_VALUE) return days;
@@ -193,7 +197,7 @@ final class LifecycleRules {
         }
     }
 
-    /** Writes the rules again, each with its id. */
+    /** Serializes the rules, each with its ID. */
     static XmlWriter document(List<LifecycleRule> rules) {
         XmlWriter xml = XmlWriter.document("LifecycleConfiguration");
         for (LifecycleRule rule : rules) {

@@ -19,12 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes expired objects and uploads by the lifecycle rules of all buckets, 24 times a day. Several
- * gateways may do it at the same time.
+ * Applies the lifecycle rules of all buckets 24 times a day, deleting expired objects and uploads. Safe to run on
+ * several gateways concurrently.
  */
 public final class LifecycleRun {
     private static final Logger LOG = LoggerFactory.getLogger(LifecycleRun.class);
-    /** How long a day is, unless somebody tries what the rules do. */
+    /** The length of a day, unless it is shortened for testing. */
     public static final Duration DAY = Duration.ofDays(1);
     private static final int RUNS_EACH_DAY = 24;
 
@@ -32,14 +32,22 @@ public final class LifecycleRun {
     private final UnfinishedUploads uploads;
     private final Duration day;
 
-    /** @param day how long one is for the rules */
+    /**
+     * Creates a runner.
+     *
+     * @param day the length of a day for the rules
+     */
     public LifecycleRun(ObjectTree objects, Duration day) {
         this.objects = objects;
         this.uploads = new UnfinishedUploads(objects);
         this.day = day;
     }
 
-    /** @param day how long one is for the rules */
+    /**
+     * Starts the periodic runs.
+     *
+     * @param day the length of a day for the rules
+     */
     public static PeriodicTask start(ObjectTree objects, InstantSource clock, Ticker ticker, Duration day) {
         if (!day.equals(DAY)) LOG.warn("-s3.lifecycleDay shortens a day to {} s; objects will expire sooner than their rules specify", day.toSeconds());
         LifecycleRun run = new LifecycleRun(objects, day);
@@ -47,7 +55,7 @@ public final class LifecycleRun {
                 Duration.ofNanos(day.toNanos() / RUNS_EACH_DAY), () -> run.runAll(clock.instant())).start();
     }
 
-    /** Goes through all buckets once. A bucket that fails is logged, and tried again by the next run. */
+    /** Processes all buckets once. A bucket that fails is logged and retried on the next run. */
     public void runAll(Instant now) {
         List<Entry> buckets = new ArrayList<>();
         try {
@@ -65,13 +73,13 @@ public final class LifecycleRun {
                 List<LifecycleRule> rules = LifecycleRules.ofStored(bucket.getExtendedOrThrow(LifecycleHandlers.ATTRIBUTE).toByteArray());
                 origin.during(() -> run(bucket.getName(), rules.stream().map(rule -> rule.withDay(day)).toList(), now));
             } catch (IOException | RuntimeException failed) {
-                // One odd entry must not end the runs for all buckets.
+                // One bad entry must not abort the run for all buckets.
                 LOG.error("failed to apply the lifecycle rules of bucket {}: {}", bucket.getName(), failed.getMessage());
             }
         }
     }
 
-    /** @return how much was deleted */
+    /** Processes one bucket and returns the number of deleted versions and uploads. */
     private long run(String bucket, List<LifecycleRule> rules, Instant now) throws IOException {
         long[] count = new long[2];
         KeyExpiry expiry = new KeyExpiry(objects, bucket, rules, now);

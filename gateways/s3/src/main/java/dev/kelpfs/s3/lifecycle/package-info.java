@@ -1,6 +1,6 @@
 /**
- * Lifecycle rules of buckets, which delete objects and unfinished uploads after some days.
- * {@link dev.kelpfs.s3.lifecycle.LifecycleRun} applies them once an hour.
+ * Bucket lifecycle rules, which delete objects and incomplete uploads after a number of days.
+ * {@link dev.kelpfs.s3.lifecycle.LifecycleRun} applies them hourly.
  *
  * <p>Source: docs/protocol/s3.md, Lifecycle rules.
  */

@@ -19,27 +19,27 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The size of buckets with a quota: all their files, and the parts of unfinished uploads. It is summed once. Before each write, all changes
- * of the filer so far are added. Content that is being written has a reservation until its entry exists, so that concurrent writers
- * together do not exceed the quota. Safe for all threads.
+ * Tracks the size of buckets that have a quota, counting all files and the parts of incomplete uploads. The size is
+ * computed once, then updated from the filer's change log before each write. In-flight content holds a reservation
+ * until its entry exists, so concurrent writers cannot jointly exceed the quota. Thread-safe.
  */
 final class BucketUsage {
-    /** Content that has no entry after this time will not get one: the write has failed in a way that left its result open. */
+    /** Content that still has no entry after this long never will: the write failed with an unknown outcome. */
     private static final long MOST_OPEN_NANOS = 600L * 1_000_000_000;
     private static final long NANOS_PER_DAY = 86_400L * 1_000_000_000;
 
     private final FileTree files;
     private final Map<EntryPath, CountedBucket> buckets = new HashMap<>();
-    /** Reservations by the first chunk of their content. */
+    /** Open reservations, keyed by the first chunk of their content. */
     private final Map<FileId, Reservation> open = new ConcurrentHashMap<>();
-    /** Up to this time the changes are counted. */
+    /** Changes have been applied up to this time. */
     private long countedNanos;
 
     BucketUsage(FileTree files) {
         this.files = files;
     }
 
-    /** The bucket of a path; empty if it is in none. */
+    /** Returns the bucket that contains a path, or empty if there is none. */
     static Optional<EntryPath> bucket(EntryPath buckets, EntryPath path) {
         if (!path.isBelow(buckets)) return Optional.empty();
         String rest = path.toString().substring(buckets.toString().length() + 1);
@@ -47,18 +47,18 @@ final class BucketUsage {
         return Optional.of(buckets.child(slash < 0 ? rest : rest.substring(0, slash)));
     }
 
-    /** Finds the size of what a write replaces. */
+    /** Supplies the size of the object that a write replaces. */
     @FunctionalInterface
     interface Replaced {
         long bytes() throws IOException;
     }
 
-    /** Room for one content. Used by one thread at a time. */
+    /** Quota reserved for one write. Used by one thread at a time. */
     final class Reservation {
         private final CountedBucket bucket;
         private final long quota;
         private long bytes;
-        /** Size of what the content will replace, which needs no room any more then. */
+        /** The size of the object being replaced, whose space will be freed. */
         private long replaced;
         private volatile long storedNanos;
 
@@ -68,7 +68,11 @@ final class BucketUsage {
             this.replaced = replaced;
         }
 
-        /** @throws dev.kelpfs.s3.protocol.S3Exception AccessDenied if there is not so much room */
+        /**
+         * Extends the reservation to the given total.
+         *
+         * @throws dev.kelpfs.s3.protocol.S3Exception AccessDenied if that would exceed the quota
+         */
         void grow(long wanted) {
             if (wanted <= bytes) return;
             synchronized (BucketUsage.this) {
@@ -92,7 +96,11 @@ final class BucketUsage {
         }
     }
 
-    /** @param replaced size of the file that the content will replace; 0 for none */
+    /**
+     * Creates an empty reservation.
+     *
+     * @param replaced the size of the file that the content will replace; 0 if there is none
+     */
     synchronized Reservation reserve(EntryPath bucket, long quota, long replaced) throws IOException {
         follow();
         open.values().removeIf(old -> {
@@ -114,7 +122,7 @@ final class BucketUsage {
         return new Reservation(counted, quota, replaced);
     }
 
-    /** Keeps the reservation until the content has an entry, or is discarded. */
+    /** Keeps a reservation open until the content has an entry or is discarded. */
     void stored(List<FileChunk> chunks, Reservation reservation) throws IOException {
         reservation.storedNanos = files.latestChange();
         Optional<FileId> first = first(chunks);
@@ -123,17 +131,17 @@ final class BucketUsage {
     }
 
     /**
-     * Checks again, just before the content gets its entry, because writers at other gateways may have taken the room.
+     * Rechecks the quota just before the entry is created, because writers on other gateways may have used the space.
      *
-     * @param replaced what is replaced now; it does not count as more than at first
-     * @throws dev.kelpfs.s3.protocol.S3Exception AccessDenied if there is not so much room any more
+     * @param replaced the size of the object now being replaced; capped at the initial value
+     * @throws dev.kelpfs.s3.protocol.S3Exception AccessDenied if there is no longer enough space
      */
     void requireRoom(List<FileChunk> chunks, Replaced replaced) throws IOException {
         Reservation reservation = open.isEmpty() ? null : first(chunks).map(open::get).orElse(null);
         if (reservation == null) return;
         long bytes = replaced.bytes();
         synchronized (this) {
-            // It may have been deleted since the content began to come.
+            // The object may have been deleted since the upload started.
             reservation.replaced = Math.min(reservation.replaced, bytes);
             follow();
             reservation.requireRoom(0);
@@ -144,10 +152,10 @@ final class BucketUsage {
         return chunks.isEmpty() ? Optional.empty() : ChunkIds.of(chunks.getFirst());
     }
 
-    /** Ends the reservations of content that has an entry now, or is gone. */
+    /** Releases the reservations for content that now has an entry or was discarded. */
     synchronized void settled(Collection<FileChunk> chunks) {
         if (open.isEmpty()) return;
-        // A new entry is counted before its reservation ends, so that its bytes are missing at no time.
+        // Count the new entry before releasing its reservation, so that its bytes are never unaccounted for.
         try {
             follow();
         } catch (IOException failed) {
@@ -165,7 +173,7 @@ final class BucketUsage {
 
     private void follow() throws IOException {
         long now = files.latestChange();
-        // Older changes may have been forgotten.
+        // Older changes may no longer be in the log.
         if (now - countedNanos > NANOS_PER_DAY) buckets.clear();
         if (!buckets.isEmpty() && now > countedNanos) files.readChanges(countedNanos, now, this::count);
         countedNanos = now;
@@ -177,7 +185,8 @@ final class BucketUsage {
         if (change.hasOldEntry()) add(event.getDirectory(), change.getOldEntry(), -1);
         if (!change.hasNewEntry()) return;
         add(target, change.getNewEntry(), 1);
-        // Its writer may not know yet that the entry is there. Until then the bytes would count twice, and others be refused.
+        // The writer may not have seen its commit yet. Until it does, the bytes would count twice and other writes be
+        // denied.
         if (!open.isEmpty()) release(change.getNewEntry().getChunksList());
     }
 

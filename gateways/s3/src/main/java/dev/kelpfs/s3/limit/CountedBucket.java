@@ -5,25 +5,25 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The bytes in one bucket. While its files are being listed for the first time, changes of names that the listing has not reached
- * are not counted, because it will find them. Guarded by the lock of {@link BucketUsage}.
+ * The byte count of one bucket. During the initial scan, changes to names that the scan has not reached are ignored,
+ * because it will see them. Access is guarded by the {@link BucketUsage} lock.
  */
 final class CountedBucket {
-    /** Sorts after all paths, because UTF-8 has no such byte. */
+    /** Sorts after all paths, because this byte never occurs in UTF-8. */
     static final byte[] END = {(byte) 0xff};
 
-    /** Bytes of the files that were counted so far. */
+    /** Bytes in the files counted so far. */
     long stored;
-    /** Bytes that are being written and have no entry yet. */
+    /** Bytes being written that have no entry yet. */
     long reserved;
-    /** Everything up to here is counted, in the order of {@link #key}. */
+    /** The scan position in {@link #key} order; everything up to it is counted. */
     private byte[] position = {};
-    /** End of the range that is being listed. */
+    /** The end of the range currently being listed. */
     private byte[] listed = {};
     /** Whether a name in that range has changed since it was listed. */
     private boolean hasChanged;
 
-    /** Sorts paths as a walk visits them: a directory, its contents, the next name. */
+    /** Returns a sort key in depth-first order: a directory, then its contents, then the next name. */
     static byte[] key(EntryPath path) {
         return path.toString().replace('/', '\0').getBytes(StandardCharsets.UTF_8);
     }
@@ -34,13 +34,21 @@ final class CountedBucket {
         else if (Arrays.compareUnsigned(key, listed) <= 0) hasChanged = true;
     }
 
-    /** Begins to watch for changes of names that have been listed just now. @param end the last of them */
+    /**
+     * Starts watching the range just listed for changes.
+     *
+     * @param end the last key in the range
+     */
     void listed(byte[] end) {
         listed = end;
         hasChanged = false;
     }
 
-    /** Adds what was listed. @return false if some of it has changed meanwhile, and must be listed again */
+    /**
+     * Adds the size of the listed range.
+     *
+     * @return false if the range changed in the meantime and must be listed again
+     */
     boolean add(long bytes) {
         if (hasChanged) return false;
         stored += bytes;

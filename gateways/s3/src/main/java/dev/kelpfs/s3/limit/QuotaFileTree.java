@@ -19,9 +19,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Refuses content for which the quota of its bucket has no room, while it is sent. Everything else goes to the wrapped tree. */
+/**
+ * Rejects an upload in mid-stream as soon as it would exceed its bucket's quota. Delegates everything else to the
+ * wrapped tree.
+ */
 public final class QuotaFileTree extends ForwardingFileTree {
-    /** Source: docs/protocol/s3.md, Uploads in parts. */
+    /** The directory of multipart uploads. Source: docs/protocol/s3.md, Multipart uploads. */
     private static final String UPLOADS = ".uploads";
     private static final String KEY = "key";
 
@@ -39,7 +42,7 @@ public final class QuotaFileTree extends ForwardingFileTree {
         Optional<EntryPath> bucket = BucketUsage.bucket(buckets(), path);
         Optional<Entry> settings = bucket.isEmpty() ? Optional.empty() : find(bucket.get());
         long quota = settings.map(Entry::getQuota).orElse(0L);
-        // A negative quota is one that was switched off.
+        // A negative quota means that it is disabled.
         if (quota <= 0) return super.write(path, content, terms, preparation, step);
         BucketUsage.Reservation reservation = usage.reserve(bucket.get(), quota, replacedBytes(bucket.get(), settings.get(), path));
         List<FileChunk> stored = new ArrayList<>();
@@ -52,27 +55,27 @@ public final class QuotaFileTree extends ForwardingFileTree {
             }, step);
         } catch (IOException | RuntimeException failed) {
             boolean isDiscarded = stored.isEmpty() || (failed instanceof Refusal refusal && refusal.changedNothing());
-            // If nobody knows whether the entry was written, its size may count already or soon.
+            // If the outcome is unknown, keep the reservation: the entry may be counted already, or soon.
             if (isDiscarded && !stored.isEmpty()) usage.settled(stored);
             if (isDiscarded) reservation.release();
             throw failed;
         }
     }
 
-    /** The size of the object that a write will replace. A bucket with versioning keeps it. */
+    /** Returns the size of the object that a write will replace, or 0 in a versioned bucket, which keeps it. */
     private long replacedBytes(EntryPath bucket, Entry settings, EntryPath path) throws IOException {
         if (Versioning.of(settings) == Versioning.ENABLED) return 0;
         return find(object(bucket, path)).filter(entry -> !EntryMode.isDirectory(entry)).map(BucketUsage::size).orElse(0L);
     }
 
-    /** What a content is for. The parts of an upload are in a directory that has the key as an attribute. */
+    /** Returns the path of the object being written. For a part, the key is an attribute of the upload's directory. */
     private EntryPath object(EntryPath bucket, EntryPath path) throws IOException {
         if (!path.isBelow(bucket.child(UPLOADS))) return path;
         String key = find(path.parent()).map(upload -> upload.getExtendedOrDefault(KEY, ByteString.EMPTY).toStringUtf8()).orElse("");
         return key.isEmpty() ? path : EntryPath.parse(bucket + "/" + key);
     }
 
-    /** Reserves room for each byte that comes. */
+    /** Reserves quota for each byte as it is read. */
     private static final class Counted extends FilterInputStream {
         private final BucketUsage.Reservation reservation;
         private long count;
@@ -107,7 +110,10 @@ public final class QuotaFileTree extends ForwardingFileTree {
         return result;
     }
 
-    /** Checks that the quota has room for written entries, and remembers these, because their own sizes count after the change. */
+    /**
+     * Checks written entries against the quota and records them, because their actual sizes count once the change is
+     * committed.
+     */
     private static final class Recording implements Changes {
         private final Changes changes;
         private final BucketUsage usage;
@@ -137,7 +143,7 @@ public final class QuotaFileTree extends ForwardingFileTree {
 
         @Override
         public void putUnfinished(EntryPath path, Entry entry) throws IOException {
-            // The object stays until the upload is complete.
+            // The existing object remains until the upload is completed.
             usage.requireRoom(entry.getChunksList(), () -> Long.MAX_VALUE);
             changes.putUnfinished(path, entry);
             written.add(entry);

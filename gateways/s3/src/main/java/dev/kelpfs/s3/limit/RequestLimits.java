@@ -24,15 +24,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Refuses requests while too many, or too many bytes, are being handled (a circuit breaker). The limits are in the filer and can be
- * changed at any time. Safe for all threads.
+ * A circuit breaker that rejects requests while too many requests or bytes are in flight. The limits are stored in the
+ * filer and can change at any time. Thread-safe.
  */
 public final class RequestLimits {
     private static final Logger LOG = LoggerFactory.getLogger(RequestLimits.class);
     private static final EntryPath FILE = EntryPath.parse("/etc/s3/circuit_breaker.json");
 
     private final FileTree files;
-    /** Running requests and bytes by the name of their limit. */
+    /** In-flight requests or bytes, by limit name. */
     private final Map<String, AtomicLong> running = new ConcurrentHashMap<>();
     private final Map<Request, List<Taken>> taken = new ConcurrentHashMap<>();
     private volatile S3CircuitBreakerConfig limits = S3CircuitBreakerConfig.getDefaultInstance();
@@ -43,7 +43,7 @@ public final class RequestLimits {
         this.files = files;
     }
 
-    /** Reads the limits, and follows their changes. */
+    /** Loads the limits and watches them for changes. */
     public static RequestLimits open(FileTree files) throws IOException {
         RequestLimits limits = new RequestLimits(files);
         files.watch(FILE.parent(), limits::reload);
@@ -74,9 +74,9 @@ public final class RequestLimits {
     }
 
     /**
-     * Counts a request until {@link #leave}.
+     * Counts a request as in flight until {@link #leave}.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception SlowDown if a limit of its bucket or of the gateway is reached
+     * @throws dev.kelpfs.s3.protocol.S3Exception SlowDown if a bucket or gateway limit is reached
      */
     public void enter(Request request, ActionKind action, String bucket) {
         S3CircuitBreakerConfig now = limits;
@@ -102,7 +102,7 @@ public final class RequestLimits {
         throw S3Error.SLOW_DOWN.failure("Please reduce your request rate: the limit for " + scope + name + " is " + limit);
     }
 
-    /** Ends the count of a request, after its response was sent. */
+    /** Stops counting a request once its response has been sent. */
     public void leave(Request request) {
         List<Taken> mine = taken.remove(request);
         if (mine != null) mine.forEach(each -> each.counter.addAndGet(-each.amount));

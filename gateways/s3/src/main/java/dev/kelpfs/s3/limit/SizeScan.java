@@ -12,14 +12,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Sums the sizes of all files in a bucket while others change it. It lists some names at a time. If one of them changed before all
- * changes up to that moment were read, it lists them again, and fewer. For one thread.
+ * Sums the file sizes in a bucket that is being modified concurrently. It lists entries in batches; if one of them
+ * changes before the change log has been read up to that point, it retries with a smaller batch. Not thread-safe.
  */
 final class SizeScan {
     private static final int MOST_NAMES = 1000;
     private static final int MOST_ATTEMPTS = 50;
 
-    /** Counts all changes up to now. */
+    /** Applies all changes up to now. */
     @FunctionalInterface
     interface Changes {
         void follow() throws IOException;
@@ -35,7 +35,11 @@ final class SizeScan {
         this.changes = changes;
     }
 
-    /** Sums a bucket. @throws dev.kelpfs.s3.protocol.S3Exception SlowDown if a file changes all the time */
+    /**
+     * Scans a bucket.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception SlowDown if a file changes continuously
+     */
     void below(EntryPath path) throws IOException {
         sum(path);
         bucket.listed(CountedBucket.END);
@@ -65,7 +69,7 @@ final class SizeScan {
         throw S3Error.SLOW_DOWN.failure("the bucket is changing too fast to compute its size; try again");
     }
 
-    /** The next names, up to the first directory. */
+    /** Lists the next batch of entries, stopping at the first directory. */
     private List<Entry> names(EntryPath directory, String after, int most) throws IOException {
         List<Entry> names = new ArrayList<>();
         files.list(directory, NameRange.after(after), entry -> {
@@ -75,7 +79,7 @@ final class SizeScan {
         return names;
     }
 
-    /** Sorts after everything below a directory. */
+    /** Returns a key that sorts after everything under a directory. */
     private static byte[] end(EntryPath directory) {
         byte[] key = CountedBucket.key(directory);
         byte[] end = Arrays.copyOf(key, key.length + 2);

@@ -1,5 +1,5 @@
 /**
- * Limits: of simultaneous requests ({@link dev.kelpfs.s3.limit.RequestLimits}), and of the size of buckets
+ * Limits on concurrent requests ({@link dev.kelpfs.s3.limit.RequestLimits}) and on bucket size
  * ({@link dev.kelpfs.s3.limit.QuotaFileTree}).
  *
  * <p>Source: docs/protocol/s3.md, Limits.

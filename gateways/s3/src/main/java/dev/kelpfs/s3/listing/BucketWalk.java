@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Visits all keys of a bucket in order, page by page, so that visitors may change the bucket. */
+/** Visits all keys of a bucket in order. It reads one page at a time, so visitors may modify the bucket. */
 public final class BucketWalk {
     private static final int PAGE = 1000;
 
@@ -19,13 +19,13 @@ public final class BucketWalk {
         this.objects = objects;
     }
 
-    /** The versions of one key, as they were when its page was read. */
+    /** The versions of one key, as of when its page was read. */
     public interface Versions {
         /** Visits the versions, newest first, until the visitor returns false. */
         void forEach(VersionVisitor visitor) throws IOException;
     }
 
-    /** Is given keys one by one. */
+    /** Receives keys one at a time. */
     @FunctionalInterface
     public interface Visitor {
         void visit(String key, Versions versions) throws IOException;

@@ -17,17 +17,18 @@ import java.util.PriorityQueue;
 import java.util.function.IntSupplier;
 
 /**
- * Visits the keys of a bucket in order, starting at any key. The filer sorts the names in each directory, but keys have
- * another order:
+ * Visits the keys of a bucket in order, starting at any key. The filer sorts names within each directory, but key order
+ * differs in two ways:
  *
  * <ul>
- *   <li>A slash sorts after some characters that names can contain: {@code a-b} comes before {@code a/b}. The contents
- *       of a directory are therefore visited when its name with a slash is the next key.
- *   <li>The versions of {@code a} are in the directory {@code a.versions}, which sorts after {@code a-b}. A key that comes
- *       before a name, but whose versions sort after it, is a prefix of that name. {@link VersionedNames} finds those.
+ *   <li>A slash sorts after some characters that names can contain, so {@code a-b} comes before {@code a/b}. A
+ *       directory's contents are therefore visited when its name plus a slash is the next key.
+ *   <li>The versions of {@code a} are in the directory {@code a.versions}, which sorts after {@code a-b}. A key that
+ *       sorts before a name but whose versions sort after it is always a prefix of that name; {@link VersionedNames}
+ *       finds such keys.
  * </ul>
  *
- * <p>For one thread.
+ * <p>Not thread-safe.
  */
 final class KeyWalk {
     private static final char AFTER_SLASH = '/' + 1;
@@ -37,19 +38,24 @@ final class KeyWalk {
     private final IntSupplier wanted;
     private final Visitor visitor;
 
-    /** Is given each key until it returns false. */
+    /** Receives each key until it returns false. */
     @FunctionalInterface
     interface Visitor {
         /**
-         * @param object the object without versions, or the null version; empty if there is none
-         * @param versions the directory with the versions of the object; empty if there is none
+         * Visits one key.
+         *
+         * @param object the unversioned object or the null version; empty if there is none
+         * @param versions the directory that holds the object's versions; empty if there is none
          */
         boolean visit(String key, Optional<Entry> object, Optional<Entry> versions) throws IOException;
     }
 
     /**
-     * @param isVersioned whether objects of the bucket can have versions
-     * @param wanted gives the number of keys that the visitor will probably take from now on, so that no others are read; 0 if unknown
+     * Creates a walk.
+     *
+     * @param isVersioned whether the bucket's objects can have versions
+     * @param sizeHint supplies the number of further keys that the visitor is likely to consume, to avoid reading more;
+     *     0 if unknown
      */
     KeyWalk(FileTree files, boolean isVersioned, IntSupplier wanted, Visitor visitor) {
         this.files = files;
@@ -58,14 +64,18 @@ final class KeyWalk {
         this.visitor = visitor;
     }
 
-    /** A directory whose contents are not visited yet. @param from first key to visit, relative to the directory */
+    /**
+     * A directory whose contents have not been visited yet.
+     *
+     * @param from the first key to visit, relative to the directory
+     */
     private record Folder(String name, Entry entry, String from) {}
 
     /**
-     * Visits all keys from one on.
+     * Visits all keys starting at the given one.
      *
-     * @param from first key, which need not exist
-     * @return false if the visitor returned false
+     * @param from the first key, which need not exist
+     * @return false if the visitor stopped the walk
      */
     boolean visit(EntryPath bucket, String from) throws IOException {
         try {
@@ -75,7 +85,7 @@ final class KeyWalk {
         }
     }
 
-    /** One directory during the walk. */
+    /** The walk's state for one directory. */
     private final class Level {
         private final EntryPath directory;
         /** Prefix of all keys in this directory; ends with a slash unless it is empty. */
@@ -104,7 +114,7 @@ final class KeyWalk {
             return goesOn[0];
         }
 
-        /** Adds directories whose names sort before the first name, but whose contents sort after it. */
+        /** Queues directories whose names sort before the first name but whose contents sort after it. */
         private void addEarlier(String name) throws IOException {
             for (int end = 1; end < name.length(); end++) {
                 if (name.charAt(end) >= '/' || Character.isHighSurrogate(name.charAt(end - 1))) continue;
@@ -153,7 +163,7 @@ final class KeyWalk {
             return openUntil(name) && visitor.visit(start + name, object, versions);
         }
 
-        /** Visits the contents of the waiting directories that sort before a name. */
+        /** Visits the contents of the queued directories that sort before a name. */
         private boolean openUntil(String name) throws IOException {
             while (!waiting.isEmpty() && NameOrder.BY_BYTES.compare(waiting.element().name + "/", name) < 0) {
                 if (!open(waiting.remove())) return false;

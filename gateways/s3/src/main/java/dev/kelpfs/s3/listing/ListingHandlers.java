@@ -16,7 +16,7 @@ import dev.kelpfs.s3.protocol.XmlResponses;
 import dev.kelpfs.s3.protocol.XmlWriter;
 import java.io.IOException;
 
-/** ListObjects in both versions. Safe for all threads. */
+/** Handlers for ListObjects and ListObjectsV2. Thread-safe. */
 public final class ListingHandlers {
     private static final int MAX_KEYS = 1000;
 
@@ -28,7 +28,7 @@ public final class ListingHandlers {
         this.objects = objects;
     }
 
-    /** ListObjects, version 1. */
+    /** Handles ListObjects (version 1). */
     public Response list(S3Call call) throws IOException {
         KeyEncoding names = KeyEncoding.of(call.parameters());
         String marker = call.parameter("marker");
@@ -37,13 +37,13 @@ public final class ListingHandlers {
         XmlWriter xml = XmlWriter.document("ListBucketResult")
                 .text("Name", call.bucket()).text("Prefix", names.write(call.parameter("prefix"))).text("Marker", names.write(marker))
                 .text("MaxKeys", most);
-        // Without a delimiter, clients go on after the last key.
+        // Without a delimiter, clients resume after the last key.
         boolean hasDelimiter = !call.parameter("delimiter").isEmpty();
         if (page.isTruncated() && hasDelimiter) xml.text("NextMarker", names.write(page.items().getLast().name()));
         return finish(call, xml, page, names, true);
     }
 
-    /** ListObjects, version 2. */
+    /** Handles ListObjectsV2. */
     public Response listV2(S3Call call) throws IOException {
         KeyEncoding names = KeyEncoding.of(call.parameters());
         String token = call.parameter("continuation-token");

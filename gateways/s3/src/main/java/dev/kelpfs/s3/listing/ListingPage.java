@@ -15,9 +15,9 @@ import java.util.Optional;
  * @param isTruncated whether more follow
  */
 record ListingPage(List<Item> items, boolean isTruncated) {
-    /** An item of a page. */
+    /** An item on a page. */
     sealed interface Item {
-        /** The key or the prefix. */
+        /** Returns the key or common prefix. */
         String name();
 
         record Found(StoredObject object) implements Item {
@@ -31,7 +31,11 @@ record ListingPage(List<Item> items, boolean isTruncated) {
         record CommonPrefix(String name) implements Item {}
     }
 
-    /** The parameters of a listing. @param after only keys and common prefixes after this one; empty for all */
+    /**
+     * The parameters of a listing.
+     *
+     * @param after list only keys and common prefixes after this one; empty for all
+     */
     record Wanted(KeyGroups groups, String after, int most) {}
 
     static ListingPage of(ObjectTree objects, String bucket, Wanted wanted) throws IOException {
@@ -62,7 +66,10 @@ record ListingPage(List<Item> items, boolean isTruncated) {
             this.from = wanted.groups.first(wanted.after);
         }
 
-        /** The key after which the page begins comes first, and one more tells whether others follow. A group ends the walk at any key. */
+        /**
+         * Returns how many keys to fetch: the free slots, plus the marker key, which comes first, plus one to detect
+         * truncation. With a delimiter there is no hint, because a common prefix can end the walk at any key.
+         */
         int wanted() {
             return wanted.groups.delimiter().isEmpty() ? wanted.most - items.size() + 2 : 0;
         }

@@ -14,7 +14,7 @@ import dev.kelpfs.s3.protocol.XmlWriter;
 import dev.kelpfs.s3.version.VersionId;
 import java.io.IOException;
 
-/** ListObjectVersions. Safe for all threads. */
+/** Handles ListObjectVersions. Thread-safe. */
 public final class VersionListing {
     private static final int MAX_KEYS = 1000;
 

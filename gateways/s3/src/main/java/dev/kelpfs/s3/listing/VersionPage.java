@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One page of the versions in a bucket.
+ * One page of a version listing.
  *
  * @param items versions and common prefixes, in order
  * @param isTruncated whether more follow
  */
 record VersionPage(List<Item> items, boolean isTruncated) {
-    /** An item of a page. */
+    /** An item on a page. */
     sealed interface Item {
-        /** The key or the prefix. */
+        /** Returns the key or common prefix. */
         String name();
 
-        /** The id of the version; empty for a common prefix. */
+        /** Returns the version ID, or an empty string for a common prefix. */
         String version();
 
         record Found(StoredObject object, boolean isLatest) implements Item {
@@ -48,8 +48,8 @@ record VersionPage(List<Item> items, boolean isTruncated) {
     /**
      * The parameters of a listing.
      *
-     * @param key only keys and common prefixes after this one; empty for all
-     * @param version also versions of that key that are older than this one; empty for none
+     * @param key list only keys and common prefixes after this one; empty for all
+     * @param version also list that key's versions older than this one; empty for none
      */
     record Wanted(KeyGroups groups, String key, String version, int most) {}
 
@@ -81,7 +81,7 @@ record VersionPage(List<Item> items, boolean isTruncated) {
             this.from = wanted.groups.first(wanted.key);
         }
 
-        /** Most keys have one version. See {@link ListingPage}. */
+        /** Returns how many keys to fetch, assuming that most have one version. See {@link ListingPage}. */
         int wanted() {
             return wanted.groups.delimiter().isEmpty() ? wanted.most - items.size() + 2 : 0;
         }

@@ -5,33 +5,37 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the keys that can come before the next name of a directory, although their versions are listed after it. The
- * versions of {@code a} are in {@code a.versions}, so the names between the two begin with {@code a}, and {@code a} is a
- * prefix of the first of them. Each key is returned once.
+ * Finds keys that sort before the next name in a directory although their versions are listed after it. The versions of
+ * {@code a} are in {@code a.versions}, so every name between the two starts with {@code a}, including the first. Each
+ * key is returned once.
  *
- * <p>For one thread and one listing of a directory, in order. Pure but for its position.
+ * <p>Not thread-safe. Use one instance per in-order directory listing; its only state is the position.
  */
 final class VersionedNames {
-    /** The last name; before the first one, the name at which the listing begins. */
+    /** The last name passed; initially the name at which the listing starts. */
     private String last;
     private boolean hasBegun;
 
-    /** @param first keys before this one are not wanted */
+    /**
+     * Creates an instance.
+     *
+     * @param first keys before this one are skipped
+     */
     VersionedNames(String first) {
         this.last = first;
     }
 
-    /** Whether this key was neither returned before, nor sorts before the first one. */
+    /** Returns whether a key has not been returned yet and does not sort before the first key. */
     boolean isNew(String key) {
         return !last.startsWith(key) || (!hasBegun && last.length() == key.length());
     }
 
-    /** The keys before a name whose versions can be listed after it, in order. */
+    /** Returns, in order, the keys that sort before a name but whose versions may be listed after it. */
     List<String> before(String name) {
         List<String> keys = new ArrayList<>(0);
         for (int end = 1; end < name.length(); end++) {
             char next = name.charAt(end);
-            // Only names that go on with one of these characters are between a key and the directory of its versions.
+            // Only names that continue with one of these characters sort between a key and its versions directory.
             if (next > '.' || (next == '.' && name.substring(end).compareTo(VersionFolder.SUFFIX) >= 0)) continue;
             String key = name.substring(0, end);
             if (isNew(key)) keys.add(key);
@@ -39,7 +43,7 @@ final class VersionedNames {
         return keys;
     }
 
-    /** Goes on after a name. */
+    /** Advances past a name. */
     void passed(String name) {
         last = name;
         hasBegun = true;

@@ -1,6 +1,6 @@
 /**
- * Listings of buckets, sorted by the bytes of the keys. Start at {@link dev.kelpfs.s3.listing.ListingHandlers}. The
- * cost of a page depends on its number of items, not on the size of the bucket.
+ * Bucket listings, in byte order of the keys. Start at {@link dev.kelpfs.s3.listing.ListingHandlers}. The cost of a
+ * page depends on its item count, not on the size of the bucket.
  *
  * <p>Source: docs/protocol/s3.md, Listings.
  */

@@ -11,9 +11,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The retention of new versions in a bucket that are uploaded without one. Either days or years are 0.
- */
+/** A bucket's default retention, applied to new versions that are uploaded without one. Either days or years is 0. */
 public record DefaultRetention(Mode mode, int days, int years) {
     private static final String MODE = "Lock-Default-Mode";
     private static final String DAYS = "Lock-Default-Days";
@@ -22,10 +20,10 @@ public record DefaultRetention(Mode mode, int days, int years) {
     private static final int MAX_YEARS = 100;
 
     /**
-     * Parses the document {@code ObjectLockConfiguration}.
+     * Parses an {@code ObjectLockConfiguration} document.
      *
-     * @return empty if it only enables object lock
-     * @throws dev.kelpfs.s3.protocol.S3Exception MalformedXML, InvalidRetentionPeriod
+     * @return the default retention, or empty if the document only enables Object Lock
+     * @throws dev.kelpfs.s3.protocol.S3Exception MalformedXML or InvalidRetentionPeriod
      */
     public static Optional<DefaultRetention> parse(byte[] document) {
         XmlElement configuration = XmlElement.parse(document, "ObjectLockConfiguration");
@@ -49,7 +47,7 @@ public record DefaultRetention(Mode mode, int days, int years) {
         throw S3Error.INVALID_RETENTION_PERIOD.failure(name + " must be from 1 to " + most + ", got " + text);
     }
 
-    /** The setting of a bucket. */
+    /** Returns a bucket's default retention, if any. */
     public static Optional<DefaultRetention> of(Entry bucket) {
         return Mode.of(text(bucket, MODE)).map(mode -> new DefaultRetention(mode, number(bucket, DAYS), number(bucket, YEARS)))
                 .filter(each -> each.days > 0 || each.years > 0);
@@ -64,7 +62,7 @@ public record DefaultRetention(Mode mode, int days, int years) {
         return bucket.getExtendedOrDefault(name, ByteString.EMPTY).toStringUtf8();
     }
 
-    /** Replaces the setting of a bucket. */
+    /** Replaces a bucket's default retention. */
     public static void put(Entry.Builder bucket, Optional<DefaultRetention> wanted) {
         List.of(MODE, DAYS, YEARS).forEach(bucket::removeExtended);
         if (wanted.isEmpty()) return;
@@ -73,7 +71,7 @@ public record DefaultRetention(Mode mode, int days, int years) {
         if (wanted.get().years > 0) bucket.putExtended(YEARS, ByteString.copyFromUtf8(Integer.toString(wanted.get().years)));
     }
 
-    /** Writes the document {@code ObjectLockConfiguration}. */
+    /** Returns the setting as an {@code ObjectLockConfiguration} document. */
     public static XmlWriter document(Optional<DefaultRetention> setting) {
         XmlWriter xml = XmlWriter.document("ObjectLockConfiguration").text("ObjectLockEnabled", "Enabled");
         setting.ifPresent(each -> {
@@ -83,7 +81,7 @@ public record DefaultRetention(Mode mode, int days, int years) {
         return xml;
     }
 
-    /** Protects a new version, unless its upload did. */
+    /** Applies this retention to a new version, unless its upload specified one. */
     public Entry protect(Entry version, Instant created) {
         ObjectLock lock = ObjectLock.of(version);
         if (lock.retention().isPresent()) return version;

@@ -7,7 +7,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The request headers that protect a new object. */
+/** Parses the Object Lock headers of a request that creates an object. */
 public final class LockHeaders {
     private static final String MODE = "x-amz-object-lock-mode";
     private static final String UNTIL = "x-amz-object-lock-retain-until-date";
@@ -18,7 +18,8 @@ public final class LockHeaders {
     /**
      * Parses the headers of an upload.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidArgument; InvalidRequest if the bucket has no object lock
+     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidArgument, or InvalidRequest if the bucket does not have Object
+     *     Lock enabled
      */
     public static ObjectLock parse(HttpHeaders headers, Entry bucket, Instant now) {
         Optional<String> mode = Optional.ofNullable(headers.get(MODE));
@@ -41,7 +42,11 @@ public final class LockHeaders {
         throw S3Error.INVALID_ARGUMENT.failure("Legal Hold must be either of 'ON' or 'OFF'");
     }
 
-    /** @throws dev.kelpfs.s3.protocol.S3Exception InvalidRequest if the bucket has no object lock */
+    /**
+     * Checks that a bucket has Object Lock enabled.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidRequest if it does not
+     */
     public static void requireLock(Entry bucket) {
         if (bucket.containsExtended(Versioning.LOCK_ATTRIBUTE)) return;
         throw S3Error.INVALID_REQUEST.failure("Bucket is missing Object Lock Configuration");

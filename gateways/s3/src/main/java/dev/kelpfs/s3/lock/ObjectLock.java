@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The protection of one version. Immutable.
+ * The Object Lock state of one version. Immutable.
  *
  * @param hold whether the legal hold is on; empty if it was never set
  */
@@ -22,7 +22,7 @@ public record ObjectLock(Optional<Retention> retention, Optional<Boolean> hold) 
     private static final String HOLD = LockAttributes.HOLD;
     private static final ObjectLock NONE = new ObjectLock(Optional.empty(), Optional.empty());
 
-    /** The protection in the attributes of a version. */
+    /** Reads the lock state from a version's attributes. */
     public static ObjectLock of(Entry version) {
         if (!version.containsExtended(MODE) && !version.containsExtended(HOLD)) return NONE;
         String until = text(version, UNTIL);
@@ -36,12 +36,12 @@ public record ObjectLock(Optional<Retention> retention, Optional<Boolean> hold) 
         return version.getExtendedOrDefault(name, ByteString.EMPTY).toStringUtf8();
     }
 
-    /** The attributes for a protection. */
+    /** Returns the attributes that store this lock state. */
     public Map<String, ByteString> attributes() {
         Map<String, ByteString> attributes = new LinkedHashMap<>();
         retention.ifPresent(each -> {
             attributes.put(MODE, ByteString.copyFromUtf8(each.mode().name()));
-            // The attribute has whole seconds. Rounding down would end the protection early.
+            // The attribute stores whole seconds. Rounding down would end the retention early.
             Instant until = each.until();
             long seconds = until.getEpochSecond() + (until.getNano() > 0 ? 1 : 0);
             attributes.put(UNTIL, ByteString.copyFromUtf8(Long.toString(seconds)));
@@ -50,12 +50,16 @@ public record ObjectLock(Optional<Retention> retention, Optional<Boolean> hold) 
         return attributes;
     }
 
-    /** Replaces the protection in the attributes of a version. */
+    /** Returns the version with its lock attributes replaced by this state. */
     public Entry putInto(Entry version) {
         return version.toBuilder().removeExtended(MODE).removeExtended(UNTIL).removeExtended(HOLD).putAllExtended(attributes()).build();
     }
 
-    /** Checks the deletion of a version. @throws S3Exception AccessDenied if it is protected */
+    /**
+     * Checks that a version may be deleted.
+     *
+     * @throws S3Exception AccessDenied if it is locked
+     */
     public void requireDeletable(Instant now, boolean mayBypass) {
         if (isProtected(now, mayBypass)) throw denied();
     }
@@ -64,7 +68,7 @@ public record ObjectLock(Optional<Retention> retention, Optional<Boolean> hold) 
         return hold.orElse(false) || retention.filter(each -> each.protects(now, mayBypass)).isPresent();
     }
 
-    /** The response headers by which clients see the protection. */
+    /** Returns the response headers that report this lock state. */
     public Map<String, String> headers() {
         Map<String, String> headers = new LinkedHashMap<>();
         retention.ifPresent(each -> {

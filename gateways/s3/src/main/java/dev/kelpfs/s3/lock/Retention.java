@@ -10,13 +10,13 @@ import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The time until which a version must be kept. */
+/** The time until which a version must be retained. */
 public record Retention(Mode mode, Instant until) {
-    /** Who can end a retention early. */
+    /** Determines who can end a retention period early. */
     public enum Mode {
-        /** Who has the permission to bypass it. */
+        /** Callers with the bypass permission can end it. */
         GOVERNANCE,
-        /** Nobody. */
+        /** No one can end it. */
         COMPLIANCE;
 
         static Optional<Mode> of(String name) {
@@ -25,10 +25,10 @@ public record Retention(Mode mode, Instant until) {
     }
 
     /**
-     * Parses the document {@code Retention}.
+     * Parses a {@code Retention} document.
      *
-     * @return empty for a document without elements, which removes a retention
-     * @throws dev.kelpfs.s3.protocol.S3Exception MalformedXML; InvalidArgument if the time has passed
+     * @return the retention, or empty for an empty document, which removes it
+     * @throws dev.kelpfs.s3.protocol.S3Exception MalformedXML, or InvalidArgument if the date is in the past
      */
     public static Optional<Retention> parse(byte[] document, Instant now) {
         XmlElement retention = XmlElement.parse(document, "Retention");
@@ -38,7 +38,7 @@ public record Retention(Mode mode, Instant until) {
         return Optional.of(new Retention(mode, until).requireFuture(now));
     }
 
-    /** Parses a time in the form of ISO 8601. */
+    /** Parses an ISO 8601 timestamp. */
     static Optional<Instant> time(String text) {
         try {
             return Optional.of(OffsetDateTime.parse(text).toInstant());
@@ -57,10 +57,10 @@ public record Retention(Mode mode, Instant until) {
     }
 
     /**
-     * Checks a change of this retention. It can be extended. All else needs the permission to bypass it, which does not
-     * exist for {@link Mode#COMPLIANCE}.
+     * Checks that this retention may be changed. Extending it is always allowed; any other change requires the bypass
+     * permission, which does not apply to {@link Mode#COMPLIANCE}.
      *
-     * @param next empty to remove it
+     * @param next the new retention, or empty to remove it
      * @throws dev.kelpfs.s3.protocol.S3Exception AccessDenied
      */
     public void requireChange(Optional<Retention> next, Instant now, boolean mayBypass) {

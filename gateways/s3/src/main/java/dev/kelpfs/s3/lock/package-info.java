@@ -1,8 +1,8 @@
 /**
- * Object lock: versions that must not be deleted before a time, or as long as a legal hold is on. Pure rules and their
- * documents. Start at {@link dev.kelpfs.s3.lock.ObjectLock}.
+ * Object Lock: versions that cannot be deleted before a given date or while under a legal hold. Contains only
+ * side-effect-free rules and their documents. Start at {@link dev.kelpfs.s3.lock.ObjectLock}.
  *
- * <p>Source: docs/protocol/s3.md, Object lock.
+ * <p>Source: docs/protocol/s3.md, Object Lock.
  */
 @NullMarked
 package dev.kelpfs.s3.lock;

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * A request as the access log of its bucket has it. Immutable.
+ * One request in a bucket's access log. Immutable.
  *
  * <p>Source: https://docs.aws.amazon.com/AmazonS3/latest/userguide/LogFormat.html
  */
@@ -23,7 +23,7 @@ public final class AccessRecord {
     private static final String NONE = "-";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("'['dd/MMM/uuuu:HH:mm:ss Z']'", Locale.ENGLISH).withZone(ZoneOffset.UTC);
-    /** Whoever may read the log could use a signed URL again. */
+    /** Query parameters to redact, so that log readers cannot replay presigned URLs. */
     private static final Pattern SECRETS = Pattern.compile("(?i)([?&](?:X-Amz-Signature|X-Amz-Security-Token|Signature)=)[^&]*");
 
     private final RequestContext exchange;
@@ -33,11 +33,11 @@ public final class AccessRecord {
     private final ResponseSummary response;
 
     /**
-     * What is known of the response.
+     * The logged properties of a response.
      *
-     * @param bytes of its body, or of that which GET would have; -1 if unknown
-     * @param version id of the object's version; empty if it has none
-     * @param range that it has of the object; empty for the whole
+     * @param bytes the body length, or for HEAD the length that GET would return; -1 if unknown
+     * @param version the object's version ID; empty if there is none
+     * @param range the content range; empty for the whole object
      */
     private record ResponseSummary(long bytes, String version, String range) {
         private static final ResponseSummary UNKNOWN = new ResponseSummary(-1, "", "");
@@ -51,12 +51,17 @@ public final class AccessRecord {
         this.response = response;
     }
 
-    /** @param bucket its entry @param nanos that the request took until its response began */
+    /**
+     * Creates a record.
+     *
+     * @param bucket the bucket's entry
+     * @param nanos the time until the response started
+     */
     public static AccessRecord of(RequestContext exchange, Entry bucket, Outcome outcome, long nanos) {
         return new AccessRecord(exchange, bucket, outcome, nanos, ResponseSummary.UNKNOWN);
     }
 
-    /** The same request with its response, which was not sent yet. */
+    /** Returns a copy with the details of the response that is about to be sent. */
     public AccessRecord with(Response sent) {
         ResponseSummary known = new ResponseSummary(
                 sent.contentLength().orElse(-1), text(sent, "x-amz-version-id"), text(sent, "content-range"));
@@ -67,17 +72,17 @@ public final class AccessRecord {
         return sent.header(header).map(CharSequence::toString).orElse("");
     }
 
-    /** The entry of the bucket, as it was when the request came. */
+    /** Returns the bucket's entry as of when the request arrived. */
     public Entry bucket() {
         return bucket;
     }
 
     /**
-     * The line of the request, and one for each key of a deletion of many.
+     * Returns the log line for the request, plus one per key for a batch delete.
      *
-     * @param owner id of the account that owns the bucket
-     * @param begin when the request came
-     * @param nanos that it took until its response was sent
+     * @param owner the ID of the account that owns the bucket
+     * @param begin when the request arrived
+     * @param nanos the time until the response was fully sent
      */
     public String lines(String owner, Instant begin, long nanos) {
         Request request = exchange.request;
@@ -112,7 +117,7 @@ public final class AccessRecord {
         return exchange.request.header(name).orElse("");
     }
 
-    /** Of the whole object; -1 if unknown. */
+    /** Returns the size of the whole object, or -1 if unknown. */
     private long objectBytes() {
         if (!outcome.errorCode().isEmpty()) return -1;
         return switch (exchange.operation.orElse(S3Operation.LIST_OBJECTS)) {
@@ -144,7 +149,7 @@ public final class AccessRecord {
             case GET_OBJECT_ACL, PUT_OBJECT_ACL -> "REST." + method + ".ACL";
             case GET_BUCKET_POLICY, PUT_BUCKET_POLICY, DELETE_BUCKET_POLICY -> "REST." + method + ".BUCKETPOLICY";
             case GET_BUCKET_LOGGING, PUT_BUCKET_LOGGING -> "REST." + method + ".LOGGING_STATUS";
-            // As in GET_BUCKET_VERSIONING and PUT_OBJECT.
+            // For example, GET_BUCKET_VERSIONING or PUT_OBJECT.
             default -> "REST." + method + "." + known.name().replaceFirst("^[A-Z]+_(BUCKET_)?", "");
         }).orElse("REST." + method + ".UNKNOWN");
     }

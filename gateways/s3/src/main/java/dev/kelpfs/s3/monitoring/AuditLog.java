@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes one record for each request. Records wait in memory until they are written; if the target is out of reach for long, the newest
- * are dropped, and their number is logged. Safe for all threads.
+ * Writes one audit record per request. Records are queued in memory; if the target is unreachable for a long time, the
+ * newest are dropped and their count is logged. Thread-safe.
  */
 public final class AuditLog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
@@ -26,9 +26,9 @@ public final class AuditLog implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The target of records. Used by one thread. */
+    /** A destination for records. Used by a single thread. */
     interface Sink extends AutoCloseable {
-        /** Writes all records. If it throws, they are written again. */
+        /** Writes a batch of records. If this throws, the whole batch is retried. */
         void write(List<Map<String, Object>> records) throws IOException;
 
         @Override
@@ -49,7 +49,11 @@ public final class AuditLog implements AutoCloseable {
         this.hostId = hostId;
     }
 
-    /** @param hostId names this gateway in the records */
+    /**
+     * Starts the log.
+     *
+     * @param hostId identifies this gateway in the records
+     */
     static AuditLog start(Sink sink, InstantSource clock, String hostId) {
         AuditLog log = new AuditLog(sink, clock, hostId);
         log.thread.start();
@@ -121,7 +125,7 @@ public final class AuditLog implements AutoCloseable {
                 isLost = true;
                 if (closed || !pause()) return;
             } catch (InterruptedException closing) {
-                // Writes what waits, and ends.
+                // If closing, drain the queue before exiting.
                 if (!closed) return;
             }
         }
@@ -136,7 +140,7 @@ public final class AuditLog implements AutoCloseable {
         }
     }
 
-    /** Writes what waits, and ends. */
+    /** Flushes queued records and stops. */
     @Override
     public void close() {
         closed = true;

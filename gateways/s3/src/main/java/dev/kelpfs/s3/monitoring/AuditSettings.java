@@ -6,20 +6,20 @@ import com.google.protobuf.Value;
 import com.google.protobuf.util.JsonFormat;
 
 /**
- * Where the audit log goes.
+ * The audit log destination.
  *
- * @param file to which lines of JSON are appended; empty for none
- * @param host of a server that speaks the forward protocol of fluentd; empty for none
- * @param tagPrefix the tag of records is {@code <prefix>.s3.access}
+ * @param file the file to append JSON lines to; empty for none
+ * @param host the host of a server that speaks the Fluentd forward protocol; empty for none
+ * @param tagPrefix the prefix of the record tag, {@code <prefix>.s3.access}
  */
 public record AuditSettings(String file, String host, int port, String tagPrefix) {
     private static final int FLUENT_PORT = 24224;
 
     /**
-     * Parses a file with the settings of the fluent client, or with {@code file}.
+     * Parses a configuration file with either Fluent client settings or {@code file}.
      *
-     * @param defaultPrefix for records whose settings have none
-     * @throws IllegalArgumentException if it names neither a host nor a file, or a setting that is not supported
+     * @param defaultPrefix the tag prefix to use if the file sets none
+     * @throws IllegalArgumentException if it specifies neither a host nor a file, or has an unsupported setting
      */
     public static AuditSettings parse(String json, String defaultPrefix) {
         Struct.Builder fields = Struct.newBuilder();

@@ -18,17 +18,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Opens the targets of audit logs: a file with a line of JSON for each record, or a server of fluentd. */
+/** Opens audit log targets: a JSON Lines file or a Fluentd server. */
 public final class AuditTargets {
     private AuditTargets() {}
 
-    /** @param hostId names this gateway in the records */
+    /**
+     * Starts an audit log for the configured target.
+     *
+     * @param hostId identifies this gateway in the records
+     */
     public static AuditLog start(AuditSettings settings, Disk disk, InstantSource clock, String hostId) {
         AuditLog.Sink sink = settings.file().isEmpty() ? new Forward(settings) : new Lines(disk, LocalPath.of(settings.file()));
         return AuditLog.start(sink, clock, hostId);
     }
 
-    /** Opens the file for each batch, so that it may be moved away at any time. */
+    /** Appends to a file, reopening it for each batch so that it can be rotated at any time. */
     private record Lines(Disk disk, Path path) implements AuditLog.Sink {
         @Override
         public void write(List<Map<String, Object>> records) throws IOException {
@@ -50,12 +54,12 @@ public final class AuditTargets {
 
         @Override
         public void close() {
-            // No file is open between two batches.
+            // The file is not kept open between batches.
         }
     }
 
     /**
-     * Sends records in the message mode of the forward protocol: {@code [tag, time, record]} in MessagePack. Source:
+     * Sends records in the forward protocol's message mode: {@code [tag, time, record]} in MessagePack. Source:
      * https://github.com/fluent/fluentd/wiki/Forward-Protocol-Specification-v1
      */
     private static final class Forward implements AuditLog.Sink {
@@ -127,7 +131,7 @@ public final class AuditTargets {
             try {
                 if (socket != null) socket.close();
             } catch (IOException closedAlready) {
-                // Nothing is left to do.
+                // Nothing more to clean up.
             }
             socket = null;
         }

@@ -25,16 +25,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sizes of buckets in the metrics. Each bucket has volumes of its own, whose sizes the master knows; it is asked when the metrics are
- * read. Safe for all threads.
+ * Exports bucket sizes as metrics. Each bucket has dedicated volumes, whose sizes are fetched from the master at scrape
+ * time. Thread-safe.
  */
 public final class BucketSizes {
     private static final Logger LOG = LoggerFactory.getLogger(BucketSizes.class);
     private static final String PREFIX = "SeaweedFS_s3_bucket_";
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    /** One reading of the metrics asks once. */
+    /** Cache lifetime, so that one scrape queries the master only once. */
     private static final Duration KEPT = Duration.ofSeconds(5);
-    /** Erasure coding splits a volume over so many shards. The others hold no data of their own. */
+    /** Number of data shards in an erasure-coded volume; the remaining shards hold parity. */
     private static final int DATA_SHARDS = 10;
 
     private final Supplier<TopologyInfo> topology;
@@ -42,7 +42,7 @@ public final class BucketSizes {
     private Map<String, Size> known = Map.of();
     private long knownNanos;
 
-    /** Of one bucket; the first two without further copies. */
+    /** The size of one bucket. The first two fields exclude replication. */
     private static final class Size {
         private long bytes;
         private long files;
@@ -55,7 +55,11 @@ public final class BucketSizes {
         this.knownNanos = ticker.nanos() - KEPT.toNanos();
     }
 
-    /** Registers the metrics. @param masters asked in turn until one answers */
+    /**
+     * Registers the metrics.
+     *
+     * @param masters queried in order until one responds
+     */
     public static void register(PrometheusRegistry registry, RpcChannels channels, List<ServerAddress> masters, Ticker ticker) {
         BucketSizes sizes = new BucketSizes(() -> ask(channels, masters), ticker);
         sizes.register(registry, "size_bytes", "logical bytes stored in the bucket, excluding replication", size -> size.bytes);

@@ -19,10 +19,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Counts requests, and reports them to the audit log and to the access logs of buckets. Safe for all threads. */
+/** Records request metrics and reports requests to the audit log and bucket access logs. Thread-safe. */
 public final class Monitor {
     private static final String PREFIX = "SeaweedFS_s3_";
-    /** All other methods share one label, because clients could invent any number of them. */
+    /** Methods with their own label. All others share one, because clients could make up arbitrarily many. */
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");
     private static final String OTHER = "other";
     private static final double NANOS_PER_SECOND = 1e9;
@@ -34,13 +34,13 @@ public final class Monitor {
     private final List<Listener> listeners;
     private final Counter requests;
     private final Histogram seconds;
-    /** By method. */
+    /** In-flight requests, by method. */
     private final Map<String, GaugeDataPoint> running;
     private final Counter received;
     private final Counter uploaded;
     private final Counter deleted;
 
-    /** Registers all metrics; a registry can have one gateway only. */
+    /** Registers all metrics. Only one gateway can use a given registry. */
     public Monitor(PrometheusRegistry registry, Ticker ticker, Optional<AuditLog> log, List<Listener> listeners) {
         this.ticker = ticker;
         this.log = log;
@@ -67,23 +67,32 @@ public final class Monitor {
         Response run() throws Exception;
     }
 
-    /** Describes the error of a failed request. */
+    /** Maps a request failure to its outcome. */
     @FunctionalInterface
     public interface Failures {
         Outcome of(Throwable failure);
     }
 
-    /** @param errorCode of S3; empty after a success @param reason for people; empty if the response alone has it */
+    /**
+     * The outcome of a request.
+     *
+     * @param errorCode the S3 error code; empty on success
+     * @param reason a human-readable reason; empty if it is only in the response
+     */
     public record Outcome(int status, String errorCode, String reason) {}
 
-    /** Is told of each request. */
+    /** Notified of every request. */
     @FunctionalInterface
     public interface Listener {
-        /** Must not wait. @param nanos that the request took so far; its response is not sent yet */
+        /**
+         * Called once a request has been handled, before its response is sent. Must not block.
+         *
+         * @param nanos the time elapsed so far
+         */
         void handled(RequestContext exchange, Outcome outcome, long nanos);
     }
 
-    /** Runs the handling of a request, and counts and logs it. */
+    /** Runs a request handler, then counts and logs the request. */
     public Response observe(RequestContext exchange, Handling handling, Failures failures) throws Exception {
         long start = ticker.nanos();
         GaugeDataPoint alike = requireNonNull(running.get(method(exchange)));
@@ -93,7 +102,7 @@ public final class Monitor {
             completed(exchange, new Outcome(response.status(), exchange.refusal, ""), ticker.nanos() - start);
             return response;
         } catch (WouldWaitException again) {
-            // It is handled again, by a thread that may wait.
+            // The request will be retried on a thread that may block.
             throw again;
         } catch (Exception failed) {
             completed(exchange, failures.of(failed), ticker.nanos() - start);
@@ -110,7 +119,7 @@ public final class Monitor {
 
     private void completed(RequestContext exchange, Outcome outcome, long nanos) {
         String type = exchange.operation.map(Enum::name).orElse(method(exchange));
-        // Names of buckets that do not exist would fill the memory.
+        // Omit the bucket on errors, since nonexistent names would make label cardinality unbounded.
         String bucket = outcome.errorCode.isEmpty() ? exchange.bucket() : "";
         requests.labelValues(type, Integer.toString(outcome.status), bucket).inc();
         seconds.labelValues(type, bucket).observe(nanos / NANOS_PER_SECOND);

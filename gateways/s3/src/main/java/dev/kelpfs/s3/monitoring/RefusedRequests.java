@@ -20,11 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps changes that were refused as small files of the filer for an hour, so that people can ask for the reason by the id of a request.
- * Each gateway keeps a thousand an hour; more say nothing new, and refusing must stay cheap. Safe for all threads.
+ * Stores rejected write requests as small filer files for an hour, so that users can look up the reason by request ID.
+ * Each gateway stores at most 1,000 per hour, because more would add nothing and rejection must stay cheap.
+ * Thread-safe.
  */
 public final class RefusedRequests implements Monitor.Listener, AutoCloseable {
-    /** Has a file for each request, which has its id as the name and JSON as the content. */
+    /** Contains one JSON file per request, named by its request ID. */
     public static final EntryPath DIRECTORY = EntryPath.parse("/topics/.system/kelp/refused");
     private static final Logger LOG = LoggerFactory.getLogger(RefusedRequests.class);
     private static final Duration KEPT = Duration.ofHours(1);
@@ -40,7 +41,7 @@ public final class RefusedRequests implements Monitor.Listener, AutoCloseable {
     private final InstantSource clock;
     private final BlockingQueue<Refusal> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
     private final Thread thread = Thread.ofVirtual().name("kelp-s3-refused").unstarted(this::run);
-    /** Guarded by this, like the next. */
+    /** So is the next field. */
     @GuardedBy("this")
     private Instant hour = Instant.EPOCH;
     @GuardedBy("this")

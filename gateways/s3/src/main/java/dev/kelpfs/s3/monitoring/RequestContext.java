@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What becomes known about one request while it is handled. For one thread. */
+/** Information collected about one request while it is handled. Not thread-safe. */
 public final class RequestContext {
     final Request request;
     final String id;
@@ -18,14 +18,18 @@ public final class RequestContext {
     Optional<ObjectAddress> address = Optional.empty();
     Optional<S3Operation> operation = Optional.empty();
     Optional<Identity> requester = Optional.empty();
-    /** Of another service than S3, such as {@code iam:CreateUser}. */
+    /** The action of a non-S3 call, such as {@code iam:CreateUser}. */
     Optional<String> call = Optional.empty();
     String refusal = "";
-    /** Which permission was missing, and which statement has decided; empty for none. */
+    /** The missing permission and the deciding statement; empty if there is none. */
     String why = "";
     private Optional<Entry> settings = Optional.empty();
 
-    /** @param id of the request, which its response has too */
+    /**
+     * Creates a context.
+     *
+     * @param id the request ID, which is also sent in the response
+     */
     public RequestContext(Request request, String id) {
         this.request = request;
         this.id = id;
@@ -39,40 +43,52 @@ public final class RequestContext {
         address = Optional.of(found);
     }
 
-    /** @param caller empty for an anonymous request */
+    /**
+     * Records the operation and the caller.
+     *
+     * @param caller empty for an anonymous request
+     */
     public void operation(S3Operation found, Optional<Identity> caller) {
         operation = Optional.of(found);
         requester = caller;
     }
 
-    /** @param name of a call to another service than S3, with the service: {@code iam:CreateUser} */
+    /**
+     * Records a non-S3 call.
+     *
+     * @param name the action with its service prefix, such as {@code iam:CreateUser}
+     */
     public void call(String name, Optional<Identity> caller) {
         call = Optional.of(name);
         requester = caller;
     }
 
-    /** Notes why a permission was missing, for those who run the cluster. */
+    /** Records why access was denied, for operators. */
     public void why(String reason) {
         why = reason;
     }
 
-    /** Notes the error of a request whose response describes it already. */
+    /** Records the error code of a request whose response already describes the error. */
     public void refused(String errorCode) {
         refusal = errorCode;
     }
 
-    /** The ARN of the caller; empty for an anonymous request. */
+    /** Returns the caller's ARN, or empty for an anonymous request. */
     Optional<String> requesterArn() {
         return requester.map(caller -> caller.principal().isUser() && !caller.account().isSeparate()
                 ? "arn:aws:iam::000000000000:user/" + caller.name() : caller.principal().arn());
     }
 
-    /** @param entry of the bucket, as it was read for the permissions; empty if there is none */
+    /**
+     * Records the bucket's entry.
+     *
+     * @param entry the entry as read for authorization; empty if there is none
+     */
     public void settings(Optional<Entry> entry) {
         settings = entry;
     }
 
-    /** The entry of the bucket, as it was when the request came. */
+    /** Returns the bucket's entry as of when the request arrived. */
     public Optional<Entry> settings() {
         return settings;
     }
@@ -81,7 +97,7 @@ public final class RequestContext {
         return request;
     }
 
-    /** Adds a key that a deletion of many may delete. */
+    /** Adds a key that a batch delete is allowed to delete. */
     public void deletion(String key) {
         deletions.add(key);
     }
@@ -90,7 +106,7 @@ public final class RequestContext {
         return address.map(ObjectAddress::bucket).orElse("");
     }
 
-    /** The address of the client, also behind trusted proxies. */
+    /** Returns the client's address, also behind trusted proxies. */
     String remoteAddress() {
         return BucketHosts.client(request);
     }

@@ -1,5 +1,5 @@
 /**
- * Metrics of the gateway, and the log of who did what. Start at {@link dev.kelpfs.s3.monitoring.RequestContext}.
+ * Gateway metrics and the audit log. Start at {@link dev.kelpfs.s3.monitoring.RequestContext}.
  *
  * <p>Source: docs/protocol/s3.md, Audit log.
  */

@@ -37,10 +37,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * CompleteMultipartUpload: creates the object from its parts. No data is copied: the object takes over the chunks in
- * the same transaction that deletes the upload.
+ * Handles CompleteMultipartUpload, which creates the object from its parts. No data is copied: the object takes over
+ * the chunks in the same transaction that deletes the upload.
  *
- * <p>Source: docs/protocol/s3.md, Uploads in parts.
+ * <p>Source: docs/protocol/s3.md, Multipart uploads.
  */
 public final class Completion {
     private static final String UPLOAD_ID = "X-Seaweedfs-Upload-Id";
@@ -53,7 +53,11 @@ public final class Completion {
     private final InstantSource clock;
     private final Predicate<Request> isSecure;
 
-    /** @param isSecure whether a request came over TLS */
+    /**
+     * Creates the handler.
+     *
+     * @param isSecure tests whether a request arrived over TLS
+     */
     public Completion(ObjectTree objects, InstantSource clock, Predicate<Request> isSecure) {
         this.isSecure = isSecure;
         this.objects = objects;
@@ -78,7 +82,7 @@ public final class Completion {
         return response;
     }
 
-    /** Whether this upload was completed already, because the client repeats the request after it missed the response. */
+    /** Returns whether this upload has already been completed, as when a client retries after losing the response. */
     private static boolean isResultOf(StoredObject object, S3Call call) {
         return ObjectAttributes.text(object.entry().getExtendedMap(), UPLOAD_ID).equals(call.parameter("uploadId"));
     }
@@ -89,7 +93,7 @@ public final class Completion {
         call.early().allow(head -> EncryptionAttributes.describe(head, begun.getExtendedMap()));
         return objects.files().change(List.of(path, objects.path(call.address())), changes -> {
             Optional<StoredObject> current = objects.find(changes, call.address());
-            // The client has repeated the request while the first one was at work.
+            // The client retried while its first request was still running.
             if (current.filter(object -> isResultOf(object, call)).isPresent()) return current.get();
             Entry upload = uploads.require(call);
             List<Part> all = uploads.parts(path);
@@ -157,7 +161,7 @@ public final class Completion {
             checksums.ifPresent(sums -> sums.add(part.checksum().orElseThrow(), part.content().bytes()));
             JsonObject boundary = new JsonObject().put("part", part.number()).put("start", firstChunk).put("end", object.getChunksCount())
                     .put("etag", part.content().quotedEtag()).put("startOffset", start).put("endOffset", offset);
-            // SeaweedFS does not know this field and ignores it.
+            // SeaweedFS ignores this field.
             if (checksums.isPresent()) boundary.put("checksum", part.checksum().orElseThrow().value());
             boundaries.add(boundary.toString());
         }

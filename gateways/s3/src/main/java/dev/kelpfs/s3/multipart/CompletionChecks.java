@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Verifies what a client says about an upload when it completes it: checksums and sizes. What cannot be verified is refused.
+ * Verifies the checksums and sizes that a client declares when it completes an upload. Anything that cannot be verified
+ * is rejected.
  *
  * <p>Source: docs/protocol/s3.md, Checksums.
  */
@@ -23,8 +24,9 @@ final class CompletionChecks {
     private CompletionChecks() {}
 
     /**
-     * Whether the request must have the checksum of each part. It must if the checksum of the object is computed from them, and the request
-     * has any checksum at all. Amazon S3 requires them in any case, but clients of SeaweedFS send none.
+     * Returns whether the request must include a checksum for every part. That is the case if the object's checksum is
+     * composite and the request includes any checksum at all. Amazon S3 always requires them, but SeaweedFS clients
+     * send none.
      */
     static boolean needsChecksums(S3Call call, List<XmlElement> wanted, Optional<DeclaredChecksum> declared) {
         if (declared.isEmpty() || !declared.get().isComposite()) return false;
@@ -33,11 +35,12 @@ final class CompletionChecks {
     }
 
     /**
-     * Checks one part.
+     * Verifies one part.
      *
-     * @param wanted what the client says about it
-     * @param needsChecksum whether that must have its checksum, see {@link #needsChecksums}
-     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidPart if it has another checksum, InvalidRequest if one is missing
+     * @param requested the part's element in the request
+     * @param needsChecksum whether that element must include a checksum; see {@link #needsChecksums}
+     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidPart on a checksum mismatch, or InvalidRequest if one is
+     *     missing
      */
     static void requirePart(Part part, XmlElement wanted, Optional<DeclaredChecksum> declared, boolean needsChecksum) {
         Optional<ObjectChecksum> stored = part.checksum();
@@ -61,7 +64,11 @@ final class CompletionChecks {
         return S3Error.INVALID_REQUEST.failure("part " + part.number() + " was uploaded without a " + algorithm + " checksum, so the one in the request cannot be verified;" + " specify the algorithm when creating the upload");
     }
 
-    /** Checks the whole object. @throws dev.kelpfs.s3.protocol.S3Exception BadDigest, InvalidRequest */
+    /**
+     * Verifies the assembled object.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception BadDigest or InvalidRequest
+     */
     static void requireWhole(S3Call call, StoredObject object, List<Part> parts) {
         String size = call.header("x-amz-mp-object-size");
         if (!size.isEmpty() && Numbers.atLeast(0, "x-amz-mp-object-size", size) != object.bytes()) {
@@ -78,7 +85,7 @@ final class CompletionChecks {
             algorithm.requirePossible(sent.replaceFirst("-[0-9]+$", ""));
             boolean isComposite = type.equals("COMPOSITE") || sent.contains("-") || !algorithm.isLinear();
             String actual = known.filter(sum -> sum.algorithm() == algorithm).orElseGet(() -> join(algorithm, isComposite, parts)).value();
-            // A composite one is sent with or without the number of parts.
+            // A composite checksum may be sent with or without the part count.
             if (!sent.equals(actual) && !actual.startsWith(sent + "-")) {
                 throw S3Error.BAD_DIGEST.failure("The " + algorithm + " you specified did not match the calculated checksum.");
             }
@@ -86,7 +93,8 @@ final class CompletionChecks {
     }
 
     /**
-     * The checksum of an upload that was created without an algorithm, if its parts have it nevertheless, because SDKs send it by default.
+     * Computes the checksum of an upload that was created without an algorithm but whose parts have checksums anyway,
+     * because SDKs send them by default.
      */
     private static ObjectChecksum join(ChecksumAlgorithm algorithm, boolean isComposite, List<Part> parts) {
         PartChecksums sums = new PartChecksums(algorithm, isComposite);

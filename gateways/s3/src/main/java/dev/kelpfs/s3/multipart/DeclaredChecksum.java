@@ -12,7 +12,11 @@ import java.util.Optional;
 
 /** The checksum algorithm of a multipart upload, as declared when it was created. */
 record DeclaredChecksum(ChecksumAlgorithm algorithm, boolean isComposite) {
-    /** @throws dev.kelpfs.s3.protocol.S3Exception if the algorithm or type is unknown */
+    /**
+     * Parses the checksum headers of a request.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception if the algorithm or type is unknown
+     */
     static Optional<DeclaredChecksum> of(Request request) {
         String name = request.header("x-amz-checksum-algorithm").orElse("");
         String type = request.header("x-amz-checksum-type").orElse("");

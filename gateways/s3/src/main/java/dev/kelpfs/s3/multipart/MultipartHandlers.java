@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Creates and aborts multipart uploads, and receives their parts. Safe for all threads. */
+/** Creates and aborts multipart uploads, and receives their parts. Thread-safe. */
 public final class MultipartHandlers {
     private static final int DIRECTORY_MODE = EntryMode.DIRECTORY | 0770;
 
@@ -47,7 +47,7 @@ public final class MultipartHandlers {
         this.random = random;
     }
 
-    /** CreateMultipartUpload. */
+    /** Handles CreateMultipartUpload. */
     public Response create(S3Call call) throws IOException {
         ObjectTree.requireWritable(call.key());
         Entry bucket = objects.requireBucket(call.bucket());
@@ -76,7 +76,7 @@ public final class MultipartHandlers {
         return response;
     }
 
-    /** UploadPart. */
+    /** Handles UploadPart. */
     public Response uploadPart(S3Call call) throws IOException {
         int number = PartWriter.number(call);
         Entry upload = uploads.require(call);
@@ -88,7 +88,7 @@ public final class MultipartHandlers {
         return response;
     }
 
-    /** AbortMultipartUpload. */
+    /** Handles AbortMultipartUpload. */
     public Response abort(S3Call call) throws IOException {
         EntryPath path = uploads.path(call);
         objects.files().change(List.of(path), changes -> {

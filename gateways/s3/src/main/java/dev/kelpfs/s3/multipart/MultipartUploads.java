@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Incomplete multipart uploads. Each is a directory with its parts; its attributes have the headers of the request that
- * created it.
+ * Incomplete multipart uploads. Each is a directory that contains its parts, and whose attributes hold the headers of
+ * the initiating request.
  */
 final class MultipartUploads {
-    /** Attribute with the key of the object. */
+    /** The attribute that holds the object key. */
     static final String KEY = "key";
 
     private static final Comparator<Part> ORDER = Comparator.comparingInt(Part::number)
@@ -40,14 +40,22 @@ final class MultipartUploads {
         return directory(call.bucket()).child(id(call));
     }
 
-    /** @throws S3Exception NoSuchUpload if the id does not belong to this key */
+    /**
+     * Returns the request's upload ID.
+     *
+     * @throws S3Exception NoSuchUpload if it does not belong to this key
+     */
     private static String id(S3Call call) {
         String id = call.parameter("uploadId");
         if (!UploadId.fits(id, call.key())) throw missing(id);
         return id;
     }
 
-    /** @throws S3Exception NoSuchBucket, NoSuchUpload */
+    /**
+     * Returns the entry of the request's upload.
+     *
+     * @throws S3Exception NoSuchBucket or NoSuchUpload
+     */
     Entry require(S3Call call) throws IOException {
         EntryPath path = path(call);
         Optional<Entry> upload = objects.files().find(path).filter(EntryMode::isDirectory);
@@ -64,7 +72,7 @@ final class MultipartUploads {
         return upload.getExtendedOrDefault(KEY, ByteString.EMPTY).toStringUtf8();
     }
 
-    /** All parts, sorted by number. If a part exists several times, the latest comes first. */
+    /** Returns all parts sorted by number, and newest first for duplicates. */
     List<Part> parts(EntryPath upload) throws IOException {
         List<Part> parts = new ArrayList<>();
         objects.files().list(upload, NameRange.ALL, entry -> {

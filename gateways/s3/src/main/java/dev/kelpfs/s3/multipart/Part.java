@@ -10,21 +10,21 @@ import java.util.Optional;
 /**
  * An uploaded part.
  *
- * @param number 1 to 10,000
+ * @param number the part number, from 1 to 10,000
  */
 record Part(int number, StoredObject content) {
     static final int MAX_NUMBER = 10_000;
 
     private static final String END = ".part";
 
-    /** The name of the file of a part. Uploading the part again replaces it. */
+    /** Returns a part's file name. Uploading the part again overwrites the file. */
     static String fileName(int number) {
         return String.format(Locale.ROOT, "%04d_upload", number) + END;
     }
 
     /**
-     * Parses an entry in the directory of an upload; in SeaweedFS, the names have a suffix after the number. Empty
-     * if it is not a part.
+     * Parses an entry in an upload's directory, or returns empty if it is not a part. SeaweedFS adds a suffix after the
+     * number.
      */
     static Optional<Part> of(Entry entry) {
         String name = entry.getName();

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** UploadPartCopy: stores a part that is a range of another object. */
+/** Handles UploadPartCopy, which stores a range of another object as a part. */
 public final class PartCopy {
     private static final Pattern RANGE = Pattern.compile("bytes=([0-9]{1,18})-([0-9]{1,18})");
 

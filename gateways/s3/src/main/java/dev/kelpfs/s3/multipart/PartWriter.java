@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Writes the parts of uploads. Safe for all threads. */
+/** Writes the parts of multipart uploads. Thread-safe. */
 public final class PartWriter {
     private static final int PART_MODE = 0660;
 
@@ -42,7 +42,7 @@ public final class PartWriter {
         this.clock = clock;
     }
 
-    /** The part number of a request. */
+    /** Returns a request's part number. */
     static int number(S3Call call) {
         long number = Numbers.atLeast(1, "partNumber", call.parameter("partNumber"));
         if (number <= Part.MAX_NUMBER) return (int) number;
@@ -53,18 +53,23 @@ public final class PartWriter {
         return uploads.require(call);
     }
 
-    /** @param checksum checksum of the content; called after it was read */
+    /**
+     * Stores a part.
+     *
+     * @param checksum supplies the content's checksum; called after the content has been read
+     */
     StoredObject write(
             S3Call call, int number, Entry upload, InputStream content, long expectedBytes, Supplier<Optional<ObjectChecksum>> checksum)
             throws IOException {
         FileTree files = objects.files();
         EntryPath path = uploads.path(call).child(Part.fileName(number));
         WriteTerms terms = WriteTerms.of(upload.getAttributes().getMime(), expectedBytes);
-        // The data is placed like that of the object, which takes it over.
+        // Use the object's placement, since the object will take over the data.
         return encryption.forPart(call.request().headers(), upload).write(
                 files, objects.path(call.address()), content, terms, stored -> entry(stored, checksum.get()),
                 part -> files.change(List.of(path), changes -> {
-                    // The upload may have been completed or aborted while the part was sent; that cannot happen during this change.
+                    // The upload may have been completed or aborted while the part was in transit. That cannot happen
+                    // during this transaction.
                     uploads.require(call);
                     changes.putUnfinished(path, part);
                     return new StoredObject("", part);

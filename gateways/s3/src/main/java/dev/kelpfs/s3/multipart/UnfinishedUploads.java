@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
 
-/** Deletes multipart uploads that were not completed. Safe for all threads. */
+/** Deletes incomplete multipart uploads. Thread-safe. */
 public final class UnfinishedUploads {
     private final ObjectTree objects;
 
@@ -18,7 +18,12 @@ public final class UnfinishedUploads {
         this.objects = objects;
     }
 
-    /** @param isOver is given the key of the object, and when the upload began @return how many were deleted */
+    /**
+     * Deletes a bucket's expired uploads.
+     *
+     * @param isExpired tests the object key and the time the upload was initiated
+     * @return the number of uploads deleted
+     */
     public int deleteIf(String bucket, BiPredicate<String, Instant> isOver) throws IOException {
         EntryPath directory = new MultipartUploads(objects).directory(bucket);
         List<EntryPath> old = new ArrayList<>();

@@ -7,7 +7,7 @@ import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
-/** Ids of uploads: the SHA-1 of the key in hex, an underscore, and 32 random hex digits. */
+/** Upload IDs, which consist of the key's SHA-1 in hex, an underscore and 32 random hex digits. */
 final class UploadId {
     private static final Pattern SHAPE = Pattern.compile("[0-9a-f]{40}(_[0-9a-f]{32})?");
     private static final int RANDOM_BYTES = 16;
@@ -20,7 +20,7 @@ final class UploadId {
         return hash(key) + "_" + HexFormat.of().formatHex(bytes);
     }
 
-    /** Whether this id belongs to an upload of the key. */
+    /** Returns whether an ID belongs to an upload of the given key. */
     static boolean fits(String id, String key) {
         return SHAPE.matcher(id).matches() && id.startsWith(hash(key));
     }

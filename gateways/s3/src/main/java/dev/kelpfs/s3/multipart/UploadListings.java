@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** ListParts and ListMultipartUploads. Safe for all threads. */
+/** Handlers for ListParts and ListMultipartUploads. Thread-safe. */
 public final class UploadListings {
     private static final int MAX_PAGE = 1000;
     private static final Comparator<Listed> ORDER =
@@ -36,7 +36,11 @@ public final class UploadListings {
         this.uploads = new MultipartUploads(objects);
     }
 
-    /** @param id empty for a common prefix */
+    /**
+     * An item in an upload listing.
+     *
+     * @param id the upload ID; empty for a common prefix
+     */
     private record Listed(String key, String id) {}
 
     public Response parts(S3Call call) throws IOException {
@@ -97,8 +101,8 @@ public final class UploadListings {
     }
 
     /**
-     * Finds the first uploads after the marker, and one more if there is one. They are stored in the order of their
-     * ids, so all of them are read.
+     * Returns the first page of uploads after the marker, plus one more if there is one. Uploads are stored in ID
+     * order, so all of them must be read.
      */
     private NavigableMap<Listed, Entry> find(S3Call call, int most) throws IOException {
         String prefix = call.parameter("prefix");
@@ -119,7 +123,7 @@ public final class UploadListings {
         return found;
     }
 
-    /** Whether an upload is after the marker. A marker without an id skips all uploads of its key. */
+    /** Returns whether an upload sorts after the marker. A marker without an ID skips all uploads of its key. */
     private static boolean isBehind(String key, String id, Listed marker) {
         int order = NameOrder.BY_BYTES.compare(key, marker.key);
         return order > 0 || (order == 0 && !marker.id.isEmpty() && id.compareTo(marker.id) > 0);

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has a {@link Delivery} for each target that operators have defined, and follows what they change. */
+/** Runs a {@link Delivery} for each configured target, and follows changes to the configuration. */
 public final class Deliveries implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
     private static final int MOST_TARGETS = 100;
@@ -20,7 +20,7 @@ public final class Deliveries implements AutoCloseable {
     private final EventTargets targets;
     private final String gateway;
     private final Ticker ticker;
-    /** Of the thread alone. */
+    /** Confined to the background thread. */
     private final Map<TargetDefinition, Delivery> running = new HashMap<>();
     private final Semaphore changes = new Semaphore(1);
     private final Thread thread = Thread.ofVirtual().name("kelp-s3-events").unstarted(this::run);
@@ -32,7 +32,11 @@ public final class Deliveries implements AutoCloseable {
         this.ticker = ticker;
     }
 
-    /** @param gateway name of this one, which no other has; the same after a restart */
+    /**
+     * Starts delivering events.
+     *
+     * @param gateway this gateway's name, which must be unique and stable across restarts
+     */
     public static Deliveries start(FileTree files, EventTargets targets, String gateway, Ticker ticker) {
         Deliveries started = new Deliveries(files, targets, gateway, ticker);
         files.watch(TargetDefinitions.DIRECTORY, started.changes::release);
@@ -43,7 +47,7 @@ public final class Deliveries implements AutoCloseable {
     private void run() {
         try {
             while (true) {
-                // A change that was missed is found after a minute.
+                // Poll every minute in case a notification was missed.
                 boolean isChanged = changes.tryAcquire(1, TimeUnit.MINUTES);
                 if (isChanged) changes.drainPermits();
                 try {

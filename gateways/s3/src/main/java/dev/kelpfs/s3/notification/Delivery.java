@@ -16,18 +16,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the events of all buckets to one target, as long as no other gateway does. It reads the log of changes from the position at which
- * the last gateway has stopped. So no event is lost while the target is unavailable or when a gateway is killed; some may come twice.
+ * Delivers the events of all buckets to one target, unless another gateway is already doing so. It resumes the change
+ * log where the previous gateway stopped, so no event is lost when the target is unavailable or a gateway is killed;
+ * events may be delivered twice.
  */
 final class Delivery implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Delivery.class);
     private static final Duration PAUSE = Duration.ofSeconds(2);
-    /** Until a target that cannot be used is tried again, because its name may get an address. */
+    /** Delay before retrying an unusable target, whose host name may resolve later. */
     private static final Duration RETRY = Duration.ofMinutes(1);
     private static final long MOST_NANOS_BETWEEN_WRITES = Duration.ofSeconds(13).toNanos();
-    /** Between the clocks of who defines a target and of the filer. */
+    /** Allowed clock skew between the client that defines a target and the filer. */
     private static final long SKEW_NANOS = Duration.ofMinutes(1).toNanos();
-    /** A delivery that starts later than this after its target was defined had no rules to follow: gateways make them. */
+    /**
+     * Maximum look-back when a delivery first starts. Rules are created through gateways, so a target that had no
+     * delivery for longer than this had no rules either.
+     */
     private static final long MOST_NANOS_BEFORE_START = Duration.ofHours(1).toNanos();
     private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
 
@@ -40,13 +44,13 @@ final class Delivery implements AutoCloseable {
     private volatile boolean isClosed;
     private volatile String reported = "";
 
-    /** One turn of this gateway. */
+    /** One period in which this gateway holds the lease. */
     private final class Turn {
         private final Lanes lanes;
         private final WatchedBuckets buckets = new WatchedBuckets(files.buckets(), definition.id());
         private final ObjectChanges changes = new ObjectChanges(files.buckets());
         private long readNanos;
-        /** How often the rules have changed; guarded by this, as the rules are. */
+        /** Number of rule changes so far. So are the rules. */
         @GuardedBy("this")
         private int ruleChanges;
         private int writtenChanges;
@@ -61,7 +65,7 @@ final class Delivery implements AutoCloseable {
             lanes = new Lanes(definition.id(), target, record::isHeld, start.nanos(), ticker);
         }
 
-        /** Runs until the thread is interrupted, which it also is when another gateway has taken over. */
+        /** Runs until the thread is interrupted, which also happens when another gateway takes over. */
         void run() throws InterruptedException {
             Thread self = Thread.currentThread();
             Thread keeper = Thread.ofVirtual().name("kelp-s3-events-" + definition.id() + "-keeper").start(() -> {
@@ -91,7 +95,7 @@ final class Delivery implements AutoCloseable {
             }
         }
 
-        /** Goes on with the oldest changes that there are, and with the rules that hold now. */
+        /** Resumes from the oldest available change, with the current rules. */
         private synchronized void forget() throws InterruptedException {
             try {
                 buckets.readAt(files, files.latestChange());
@@ -122,7 +126,7 @@ final class Delivery implements AutoCloseable {
                     if (json.isPresent()) lanes.add(event.bucket() + "/" + event.key(), json.get(), message.getTsNs());
                 }
             } else if (buckets.changesRules(message)) {
-                // The rules are stored together with the time up to which everything was sent under the old ones.
+                // The rules are checkpointed together with the time up to which everything was sent under the old ones.
                 lanes.awaitAll();
                 Optional<String> test;
                 synchronized (this) {
@@ -132,13 +136,17 @@ final class Delivery implements AutoCloseable {
                 }
                 if (test.isPresent()) {
                     lanes.add("", test.get(), message.getTsNs());
-                    // Events of objects go by other lanes, and could arrive before it.
+                    // Object events use other queues and could otherwise overtake the test event.
                     lanes.awaitAll();
                 }
             }
         }
 
-        /** Writes how far it is, again and again. @return whether another gateway has taken over */
+        /**
+         * Checkpoints the progress periodically, which also renews the lease.
+         *
+         * @return whether another gateway has taken over
+         */
         private boolean keep() {
             try {
                 while (true) {
@@ -171,7 +179,11 @@ final class Delivery implements AutoCloseable {
         }
     }
 
-    /** @param gateway name of this one, which no other has */
+    /**
+     * Starts the delivery.
+     *
+     * @param gateway this gateway's unique name
+     */
     Delivery(TargetDefinition definition, EventTargets targets, FileTree files, String gateway, Ticker ticker) {
         this.definition = definition;
         this.targets = targets;
@@ -187,7 +199,7 @@ final class Delivery implements AutoCloseable {
                 tryTurn();
                 if (!isClosed) ticker.sleep(PAUSE);
             } catch (InterruptedException over) {
-                // The end, or another gateway has taken over, and this one waits again.
+                // Either closing, or another gateway took over and this one returns to standby.
             }
         }
     }
@@ -217,14 +229,14 @@ final class Delivery implements AutoCloseable {
             try {
                 turn.run();
             } finally {
-                // An interrupted thread does not reach the filer.
+                // Clear the interrupt, or the call to the filer would fail.
                 Thread.interrupted();
                 turn.write(true);
             }
         }
     }
 
-    /** No rule could name the target before it was defined. */
+    /** Returns the initial progress. No rule can have referred to the target before it was defined. */
     private Progress first() throws IOException {
         long latest = files.latestChange();
         long start = Math.clamp(definition.createdNanos() - SKEW_NANOS, latest - MOST_NANOS_BEFORE_START, latest - SKEW_NANOS);

@@ -14,17 +14,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the filer keeps about the delivery to one target: which gateway does it, and how far it is. That gateway writes it again and again.
- * If it does not for a while, another one may take over; no clocks are compared for that. Safe for all threads.
+ * The lease and checkpoint for one target, stored in the filer: which gateway delivers its events, and how far it has
+ * got. The holder rewrites the record periodically. If it stops for a while, another gateway may take over; this does
+ * not compare clocks across machines. Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Events.
  */
 final class DeliveryRecord {
     static final EntryPath DIRECTORY = EntryPath.parse("/etc/s3/event-deliveries");
-    /** After this time without a word, a gateway counts as dead. */
+    /** A holder that has not renewed the lease for this long is considered dead. */
     private static final long SILENCE_NANOS = Duration.ofSeconds(90).toNanos();
     /**
-     * A gateway that could not write for this time must not begin to send, because another one may soon do it. Sending ends within 60 s.
+     * A holder that could not renew for this long must not start a send, because another gateway may soon take over. A
+     * send finishes within 60 s.
      */
     private static final long HELD_NANOS = Duration.ofSeconds(25).toNanos();
     private static final String HOLDER = "holder";
@@ -35,19 +37,21 @@ final class DeliveryRecord {
 
     private final FileTree files;
     private final EntryPath file;
-    /** Apart, because it changes seldom and can be long. */
+    /** Stored separately, because it rarely changes and can be large. */
     private final EntryPath buckets;
     private final String self;
     private final Ticker ticker;
-    /** What another gateway wrote last, and when that was seen first. */
+    /** The last renewal observed from another gateway, and when it was first observed. */
     private String heard = "";
     private long heardNanos;
     private volatile long writtenNanos;
 
     /**
-     * @param nanos every event up to this time was sent; 0 begins with the oldest that the filer has
-     * @param buckets as {@link WatchedBuckets#stored} has them, at that time
-     * @param problem why nothing is sent now; empty if something is
+     * A delivery checkpoint.
+     *
+     * @param nanos all events up to this time have been sent; 0 starts at the oldest one in the filer
+     * @param buckets the result of {@link WatchedBuckets#stored} at that time
+     * @param problem why delivery is stalled; empty if it is not
      */
     record Progress(long nanos, Map<String, ByteString> buckets, String problem) {
         Progress {
@@ -55,13 +59,17 @@ final class DeliveryRecord {
         }
     }
 
-    /** How a new delivery begins. */
+    /** Supplies the initial progress of a new delivery. */
     @FunctionalInterface
     interface First {
         Progress progress() throws IOException;
     }
 
-    /** @param self name of this gateway, which no other one has */
+    /**
+     * Creates a handle for a target's record.
+     *
+     * @param self this gateway's unique name
+     */
     DeliveryRecord(FileTree files, String target, String self, Ticker ticker) {
         this.files = files;
         this.file = DIRECTORY.child(target);
@@ -70,7 +78,11 @@ final class DeliveryRecord {
         this.ticker = ticker;
     }
 
-    /** Takes over the delivery, unless another gateway does it. @return where to go on; empty if another one does it */
+    /**
+     * Acquires the lease unless another gateway holds it.
+     *
+     * @return the progress to resume from, or empty if another gateway holds the lease
+     */
     Optional<Progress> take(First first) throws IOException {
         Optional<Entry> seen = files.find(file);
         String holder = text(seen, HOLDER);
@@ -98,16 +110,16 @@ final class DeliveryRecord {
         return now - heardNanos >= SILENCE_NANOS;
     }
 
-    /** Whether this gateway may send, after {@link #take}. */
+    /** Returns whether this gateway may still send, after a successful {@link #acquire}. */
     boolean isHeld() {
         return ticker.nanos() - writtenNanos < HELD_NANOS;
     }
 
     /**
-     * Writes how far the delivery is.
+     * Saves a checkpoint and renews the lease.
      *
-     * @param isEnd whether another gateway may go on now
-     * @return false if another one does already
+     * @param isEnd whether to release the lease
+     * @return false if another gateway has already taken over
      */
     boolean save(Progress progress, boolean withBuckets, boolean isEnd) throws IOException {
         long now = ticker.nanos();

@@ -14,18 +14,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How far the events for one target are, for people.
+ * The delivery status of one event target, for display.
  *
- * @param target by which rules name it
- * @param kind such as {@code webhook}; empty if the definition cannot be read
- * @param place host or brokers, without the path of a webhook, which can be a secret
- * @param behind the changes that it has not heard of reach back so far; empty if nothing was ever sent
- * @param problem why nothing is sent now; empty if something is
+ * @param target the name by which rules refer to it
+ * @param kind the target type, such as {@code webhook}; empty if the definition is unreadable
+ * @param place the host or brokers, without a webhook's path, which can be secret
+ * @param behind the delivery lag; empty if nothing has ever been sent
+ * @param problem why delivery is stalled; empty if it is not
  */
 public record DeliveryStatus(String target, String kind, String place, Optional<Duration> behind, String problem) {
     private static final String NUMBER = "[0-9]{1,18}|[1-8][0-9]{18}";
 
-    /** All targets that operators have defined, in the order of their names. @param most how many */
+    /**
+     * Returns the status of all configured targets, in name order.
+     *
+     * @param limit the maximum number of results
+     */
     public static List<DeliveryStatus> all(FileTree files, int most) throws IOException {
         if (files.find(TargetDefinitions.DIRECTORY).isEmpty()) return List.of();
         List<Entry> found = new ArrayList<>();

@@ -2,22 +2,22 @@ package dev.kelpfs.s3.notification;
 
 import java.io.IOException;
 
-/** A program or a queue that gets events. Safe for all threads; calls may block for a limited time. */
+/** An application or queue that receives events. Thread-safe; calls may block for a bounded time. */
 public interface EventTarget extends AutoCloseable {
     /**
-     * Returns when the target has the message.
+     * Sends a message and returns once the target has accepted it.
      *
-     * @param key of the object, with its bucket; the next message with the same key comes after this one
-     * @throws RefusedException if it does not want this one message; others may follow
-     * @throws GoneException if it wants no messages any more
-     * @throws IOException if it does not answer, or takes nothing now; the message is sent again
+     * @param key the bucket and object key; messages with the same key are delivered in order
+     * @throws RejectedException if the target rejects this particular message; others may still be sent
+     * @throws GoneException if the target no longer accepts any messages
+     * @throws IOException if the target is unreachable or temporarily unavailable; the message will be retried
      */
     void send(String key, String json) throws IOException;
 
     @Override
     void close();
 
-    /** The target is there, and has refused one message. */
+    /** Thrown when the target is reachable but rejects a message. */
     final class RefusedException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -26,7 +26,7 @@ public interface EventTarget extends AutoCloseable {
         }
     }
 
-    /** The target says that it is gone for good. */
+    /** Thrown when the target reports that it is permanently gone. */
     final class GoneException extends IOException {
         private static final long serialVersionUID = 1L;
 

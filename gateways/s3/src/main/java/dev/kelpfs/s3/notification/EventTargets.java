@@ -2,18 +2,19 @@ package dev.kelpfs.s3.notification;
 
 import java.io.IOException;
 
-/** Opens targets of all kinds that this program has. Safe for all threads. */
+/** A factory for all supported types of event target. Thread-safe. */
 @FunctionalInterface
 public interface EventTargets {
-    /** For programs that send no events. */
+    /** For processes that do not deliver events. */
     EventTargets NONE = definition -> {
         throw new IOException("event delivery is not available in this process");
     };
 
     /**
-     * Sends nothing yet. The target gives up a message after a minute, so that no other gateway has taken over meanwhile.
+     * Opens a target without sending anything. The target must time out each message after a minute, so that no other
+     * gateway can take over during a send.
      *
-     * @throws IOException if a setting is wrong, or nothing may be sent to that address; the message says which
+     * @throws IOException if a setting is invalid or the address is not allowed; the message says which
      */
     EventTarget open(TargetDefinition definition) throws IOException;
 }

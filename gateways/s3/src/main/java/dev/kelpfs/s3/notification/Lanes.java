@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends messages to a target: several at the same time, but those of one key in their order. A target that does not answer is asked again
- * after a pause that grows up to five minutes; meanwhile nothing is lost, and callers wait when the lanes are full. Safe for all threads.
+ * Sends messages to a target concurrently, preserving the order within each key. An unresponsive target is retried with
+ * exponential backoff of up to five minutes. Nothing is lost in the meantime; callers block when the queues are full.
+ * Thread-safe.
  */
 final class Lanes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lanes.class);
@@ -26,7 +27,7 @@ final class Lanes implements AutoCloseable {
     private static final long FIRST_PAUSE_NANOS = Duration.ofMillis(200).toNanos();
     private static final int PAUSE_FACTOR = 5;
     private static final long LONGEST_PAUSE_NANOS = Duration.ofMinutes(5).toNanos();
-    /** Then a lane looks whether another one has reached the target meanwhile. */
+    /** After sleeping this long, a worker checks whether another one has reached the target. */
     private static final long LONGEST_SLEEP_NANOS = Duration.ofSeconds(10).toNanos();
 
     private record Message(String key, String json, long nanos) {}
@@ -38,9 +39,9 @@ final class Lanes implements AutoCloseable {
     private final List<BlockingQueue<Message>> queues = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
 
-    /** Guards what follows. */
+    /** Guards the fields below. */
     private final Object state = new Object();
-    /** How many messages of a time are not sent yet. */
+    /** Number of unsent messages, by event time. */
     private final TreeMap<Long, Integer> unsent = new TreeMap<>();
     private long passedNanos;
     private long count;
@@ -49,10 +50,12 @@ final class Lanes implements AutoCloseable {
     private long failedNanos;
 
     /**
-     * @param name of the target, for people
-     * @param target closed by its owner
-     * @param maySend false while another gateway may be sending
-     * @param startNanos every earlier message was sent
+     * Starts the workers.
+     *
+     * @param name the target's display name
+     * @param target the target, which the caller must close
+     * @param maySend returns false while another gateway may be sending
+     * @param startNanos all messages before this time have been sent
      */
     Lanes(String name, EventTarget target, BooleanSupplier maySend, long startNanos, Ticker ticker) {
         this.name = name;
@@ -67,7 +70,11 @@ final class Lanes implements AutoCloseable {
         }
     }
 
-    /** Adds the next message; waits while there are too many. @param nanos time of the event; several may have the same */
+    /**
+     * Enqueues a message, blocking while its queue is full.
+     *
+     * @param nanos the event time, which need not be unique
+     */
     void add(String key, String json, long nanos) throws InterruptedException {
         synchronized (state) {
             unsent.merge(nanos, 1, Integer::sum);
@@ -75,35 +82,35 @@ final class Lanes implements AutoCloseable {
         queues.get(Math.floorMod(key.hashCode(), COUNT)).put(new Message(key, json, nanos));
     }
 
-    /** Called when all messages up to that time were added. */
+    /** Advances the watermark. Called once all messages up to this time have been enqueued. */
     void passed(long nanos) {
         synchronized (state) {
             passedNanos = Math.max(passedNanos, nanos);
         }
     }
 
-    /** Every message up to this time was sent. */
+    /** Returns the time up to which all messages have been sent. */
     long sentNanos() {
         synchronized (state) {
             return unsent.isEmpty() ? passedNanos : Math.min(passedNanos, unsent.firstKey() - 1);
         }
     }
 
-    /** How many messages were sent. */
+    /** Returns the number of messages sent. */
     long count() {
         synchronized (state) {
             return count;
         }
     }
 
-    /** Waits until all messages were sent. */
+    /** Waits until all messages have been sent. */
     void awaitAll() throws InterruptedException {
         synchronized (state) {
             while (!unsent.isEmpty()) state.wait();
         }
     }
 
-    /** Why nothing is sent now; empty if something is. */
+    /** Returns why delivery is stalled, or an empty string if it is not. */
     String problem() {
         synchronized (state) {
             return problem;
@@ -127,7 +134,11 @@ final class Lanes implements AutoCloseable {
         }
     }
 
-    /** Returns when the target has the message. @return false if it has refused it, and it should be tried again */
+    /**
+     * Sends a message, retrying until the target responds.
+     *
+     * @return false if the target rejected it and it should be retried
+     */
     private boolean isSent(Message message, int refusals) throws InterruptedException {
         while (true) {
             awaitTurn();
@@ -173,7 +184,11 @@ final class Lanes implements AutoCloseable {
         LOG.info("target {} is accepting events again", name);
     }
 
-    /** @param start when the message was sent: failures of others that were sent at the same time do not make the pause longer */
+    /**
+     * Records a failure and increases the backoff.
+     *
+     * @param start when the send started; concurrent failures increase the backoff only once
+     */
     private void failed(long start, Exception failure, long longestPause) {
         String reason = failure.getMessage() == null ? failure.toString() : failure.getMessage();
         synchronized (state) {
@@ -188,7 +203,7 @@ final class Lanes implements AutoCloseable {
         LOG.warn("delivery to event target {} is stalled; events are retained: {}", name, reason);
     }
 
-    /** Stops at once. The gateway that continues sends the remaining events. */
+    /** Stops immediately. The gateway that takes over sends the remaining events. */
     @Override
     public void close() {
         threads.forEach(Thread::interrupt);

@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads and changes the rules by which buckets tell of their events. Safe for all threads. */
+/** Handlers for a bucket's notification configuration. Thread-safe. */
 public final class NotificationHandlers {
     private final BucketSettings settings;
     private final TargetDefinitions targets;
@@ -36,7 +36,10 @@ public final class NotificationHandlers {
                 .body(bucket.getExtendedOrThrow(EventRule.ATTRIBUTE).toByteArray());
     }
 
-    /** Each target with a new rule gets a test message: its delivery finds the rule in the log of changes. */
+    /**
+     * Stores the rules. Each target with a new rule then gets a test event, once its delivery sees the rule in the
+     * change log.
+     */
     public Response put(S3Call call) throws IOException {
         settings.bucket(call.bucket());
         List<EventRule> rules = EventRules.parse(call.document());

@@ -25,8 +25,8 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the events of a bucket to clients that listen, as those of MinIO do: a line of JSON for each. They get what happens while they are
- * connected. Safe for all threads.
+ * Streams a bucket's events to MinIO-style listeners, one JSON line per event. Clients receive only the events that
+ * occur while they are connected. Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Events.
  */
@@ -34,9 +34,12 @@ public final class NotificationStreams implements AutoCloseable {
     private static final int MOST = 200;
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final long SILENCE_NANOS = Duration.ofSeconds(4).toNanos();
-    /** Then clients ask again, and need the permission again. */
+    /** Maximum stream duration. Clients must then reconnect and be authorized again. */
     private static final long MOST_NANOS = Duration.ofHours(1).toNanos();
-    /** Readers of lines and of JSON skip it. Proxies see that the connection is in use, and the gateway that the client is there. */
+    /**
+     * Keep-alive byte, which line and JSON parsers skip. It keeps proxies from timing out and lets the gateway detect
+     * disconnected clients.
+     */
     private static final byte[] BLANK = {' '};
 
     private final BucketSettings settings;
@@ -46,7 +49,7 @@ public final class NotificationStreams implements AutoCloseable {
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
 
-    /** One client. For the thread that writes to it. */
+    /** One connected client. Confined to the thread that writes to it. */
     private final class Listener implements FileTree.Follower {
         private final BodySink sink;
         private final Entry bucket;
@@ -55,7 +58,7 @@ public final class NotificationStreams implements AutoCloseable {
         private final long startNanos = ticker.nanos();
         private long writtenNanos;
         private long position;
-        /** Why nothing can be written any more. */
+        /** The error that ended writing, if any. */
         private @Nullable IOException failure;
 
         Listener(BodySink sink, Entry bucket, EventRule rule, long position) {
@@ -114,14 +117,14 @@ public final class NotificationStreams implements AutoCloseable {
         this.ticker = ticker;
     }
 
-    /** The response ends when the client leaves, after an hour, or when the gateway stops. */
+    /** Streams events until the client disconnects, an hour has passed or the gateway stops. */
     public Response listen(S3Call call) throws IOException {
         Entry bucket = settings.bucket(call.bucket());
         EventRule rule = EventRules.ofListener(
                 call.parameters().all("events"), new EventRule.Filter(call.parameter("prefix"), call.parameter("suffix")));
         long start = files.latestChange();
         return Response.of(200).header("Content-Type", "text/event-stream").header("Cache-Control", "no-cache")
-                // Or nginx would collect some events before it passes them on.
+                // Keeps nginx from buffering events.
                 .header("X-Accel-Buffering", "no").stream(sink -> write(new Listener(sink, bucket, rule, start)));
     }
 
@@ -132,14 +135,14 @@ public final class NotificationStreams implements AutoCloseable {
         try {
             listener.run();
         } catch (InterruptedException | InterruptedIOException stopping) {
-            // The response ends as usual, and the client asks another gateway.
+            // End the response normally; the client reconnects to another gateway.
         } finally {
             threads.remove(self);
             free.release();
         }
     }
 
-    /** Ends all responses. */
+    /** Ends all streams. */
     @Override
     public void close() {
         isClosed = true;

@@ -10,18 +10,22 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What an operator says about a target. Immutable.
+ * An operator-defined event target. Immutable.
  *
- * @param id by which rules name it
- * @param settings such as {@code kind} and {@code endpoint}; lists have commas
- * @param createdNanos about when the target was defined, in nanoseconds since 1970
+ * @param id the name by which rules refer to it
+ * @param settings settings such as {@code kind} and {@code endpoint}; lists are comma-separated
+ * @param createdNanos approximately when the target was defined, in nanoseconds since the epoch
  */
 public record TargetDefinition(String id, Map<String, String> settings, long createdNanos) {
     public TargetDefinition {
         settings = Map.copyOf(settings);
     }
 
-    /** @param json an object with texts, numbers, booleans, and lists of them */
+    /**
+     * Parses a definition.
+     *
+     * @param json an object whose values are strings, numbers, booleans or lists of these
+     */
     static TargetDefinition parse(String id, String json, long createdNanos) throws IOException {
         Struct.Builder object = Struct.newBuilder();
         try {
@@ -44,12 +48,12 @@ public record TargetDefinition(String id, Map<String, String> settings, long cre
         };
     }
 
-    /** A setting; empty if it is missing. */
+    /** Returns a setting, or an empty string if it is missing. */
     public String setting(String name) {
         return settings.getOrDefault(name, "");
     }
 
-    /** What it is, such as {@code webhook}. */
+    /** Returns the target type, such as {@code webhook}. */
     public String kind() {
         return setting("kind");
     }

@@ -18,13 +18,13 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The targets that operators have defined: one JSON file for each in the filer. */
+/** The operator-defined targets, each stored as one JSON file in the filer. */
 record TargetDefinitions(FileTree files) {
     static final EntryPath DIRECTORY = EntryPath.parse("/etc/s3/events");
     private static final Logger LOG = LoggerFactory.getLogger(TargetDefinitions.class);
     static final String END = ".json";
 
-    /** All that can be read. */
+    /** Returns all readable definitions. */
     List<TargetDefinition> all() throws IOException {
         List<Entry> found = new ArrayList<>();
         files.list(DIRECTORY, NameRange.ALL, file -> {
@@ -52,7 +52,11 @@ record TargetDefinitions(FileTree files) {
         }
     }
 
-    /** @throws dev.kelpfs.s3.protocol.S3Exception InvalidArgument if there is no target of that name, or nothing can be sent to it */
+    /**
+     * Checks that a rule's target exists and is usable.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidArgument if it is not
+     */
     void require(String arn, EventTargets opener) throws IOException {
         Optional<TargetArn> name = TargetArn.parse(arn);
         Optional<Entry> file = name.isEmpty() || name.get().id().contains("/") ? Optional.empty()
@@ -64,7 +68,7 @@ record TargetDefinitions(FileTree files) {
         try {
             opener.open(definition.get()).close();
         } catch (IOException unusable) {
-            // The reason can have an address that is a secret.
+            // Only log the reason, since it can contain a secret address.
             LOG.warn("rejecting a rule for unusable target {}: {}", name.get().id(), unusable.getMessage());
             throw refused(arn, "target " + arn + " is unusable; run s3.events in weed shell for details");
         }

@@ -15,20 +15,25 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Answers the calls of SNS, as far as rules of buckets need topics. Safe for all threads. Source: docs/protocol/iam.md, Topics. */
+/** Handles the subset of SNS that bucket notification rules need. Thread-safe. Source: docs/protocol/iam.md, Topics. */
 public record TopicCalls(Topics topics) {
     private static final int PAGE = 100;
     private static final String POLICY = "Policy";
     private static final Set<String> OFF = Set.of("", "0", "false");
 
     /**
-     * A call.
+     * An SNS call.
      *
-     * @param keys the values of condition keys, which are passed in lower case
+     * @param keys returns the values of a lowercase condition key
      */
     public record Call(String action, CallParameters form, Identity caller, Function<String, List<String>> keys) {}
 
-    /** @return the document of the answer @throws IamException if it is refused */
+    /**
+     * Executes a call.
+     *
+     * @return the response document
+     * @throws IamException if the call is rejected
+     */
     public String respond(Call call, String requestId) throws IOException {
         return switch (call.action) {
             case "CreateTopic" -> {
@@ -67,7 +72,7 @@ public record TopicCalls(Topics topics) {
             }
             case "DeleteTopic" -> {
                 Name topic = topic(call);
-                // As in AWS, one that is gone already is no error.
+                // As in AWS, deleting a missing topic is not an error.
                 if (topics.policy(topic).isPresent()) {
                     existing(call, topic);
                     topics.delete(topic);
@@ -90,13 +95,16 @@ public record TopicCalls(Topics topics) {
         return new IamException("InvalidParameter", 400, message);
     }
 
-    /** Tools such as Terraform set attributes that a topic does not need to what they are anyway. */
+    /**
+     * Accepts an unsupported attribute only if it is disabled, because tools such as Terraform set attributes to their
+     * defaults.
+     */
     private static void requireOff(String attribute, String value) {
         if (OFF.contains(value)) return;
         throw wrong("topic attribute " + attribute + " is not supported; only " + POLICY + " is");
     }
 
-    /** What holds without a policy, in the words of AWS: the account of the topic decides by its own rights. */
+    /** Returns the default policy in AWS's wording, under which the permissions of the topic's account decide. */
     private static String usualPolicy(Name topic) {
         return """
                 {"Version": "2012-10-17", "Statement": [{"Sid": "__default_statement_ID", "Effect": "Allow", "Principal": {"AWS": "*"},
@@ -113,7 +121,7 @@ public record TopicCalls(Topics topics) {
         return Name.parse(arn).orElseThrow(() -> wrong(parameter + " must be arn:aws:sns:<region>:<account>:<name>, got " + arn));
     }
 
-    /** The policy of a topic that the caller may use. */
+    /** Returns the policy of a topic, after checking that it exists and that the caller may use it. */
     private String existing(Call call, Name topic) throws IOException {
         Optional<String> policy = topics.policy(topic);
         require(call, topic, policy.orElse(""));
@@ -126,7 +134,7 @@ public record TopicCalls(Topics topics) {
                 + call.action + " on resource: " + topic.arn());
     }
 
-    /** A second call with the same name finds the same topic. */
+    /** Creates a topic. Idempotent: a second call with the same name returns the same topic. */
     private Name create(Call call) throws IOException {
         String name = call.form.required("Name");
         Name topic = Name.parse(new Name(Topics.account(call.caller), name).arn())

@@ -24,13 +24,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Topics of SNS: names that users make, and that rules of buckets can tell events. What is told to a topic goes to the target that an
- * operator has defined under the same name; without one, nobody gets it. Safe for all threads.
+ * SNS topics: user-created names to which bucket rules can publish events. Events published to a topic go to the
+ * operator-defined target of the same name, and are not delivered if there is none. Thread-safe.
  *
  * <p>Source: docs/protocol/iam.md, Topics.
  */
 public final class Topics {
-    /** Has a file for each topic: its account, a colon and its name. */
+    /** Contains one file per topic, named {@code account:name}. */
     private static final EntryPath DIRECTORY = EntryPath.parse("/etc/s3/topics");
     private static final String POLICY = "Kelp-Topic-Policy";
     private static final Pattern ARN = Pattern.compile("arn:aws:sns:[^:]*:([0-9A-Z]+):([A-Za-z0-9_-]{1,256})");
@@ -46,7 +46,11 @@ public final class Topics {
         this.clock = clock;
     }
 
-    /** @param account its number */
+    /**
+     * A topic name.
+     *
+     * @param account the account number
+     */
     record Name(String account, String name) {
         String arn() {
             return "arn:aws:sns:us-east-1:" + account + ":" + name;
@@ -56,7 +60,7 @@ public final class Topics {
             return DIRECTORY.child(account + ":" + name);
         }
 
-        /** Empty for what is no ARN of a topic. */
+        /** Parses a topic ARN; returns empty for anything else. */
         static Optional<Name> parse(String arn) {
             Matcher parts = ARN.matcher(arn);
             return parts.matches() ? Optional.of(new Name(parts.group(1), parts.group(2))) : Optional.empty();
@@ -68,12 +72,15 @@ public final class Topics {
         return separate.isEmpty() ? Principal.DEFAULT_ACCOUNT : separate;
     }
 
-    /** The policy of a topic, empty if it has none; nothing if there is no such topic. */
+    /**
+     * Returns a topic's policy, which is an empty string if it has none, or an empty optional if the topic does not
+     * exist.
+     */
     Optional<String> policy(Name topic) throws IOException {
         return files.find(topic.path()).map(entry -> entry.getExtendedOrDefault(POLICY, ByteString.EMPTY).toStringUtf8());
     }
 
-    /** Makes a topic or changes its policy. */
+    /** Creates a topic or replaces its policy. */
     void put(Name topic, String policy) throws IOException {
         long now = clock.instant().getEpochSecond();
         Entry entry = Entry.newBuilder().putExtended(POLICY, ByteString.copyFromUtf8(policy)).setAttributes(
@@ -91,7 +98,11 @@ public final class Topics {
         });
     }
 
-    /** Topics of an account in the order of their names. @param after the first comes behind this one; empty for the beginning */
+    /**
+     * Lists an account's topics in name order.
+     *
+     * @param after the name to start after; empty to start at the beginning
+     */
     List<Name> list(String account, String after, int most) throws IOException {
         List<Name> found = new ArrayList<>();
         String start = account + ":";
@@ -103,11 +114,11 @@ public final class Topics {
     }
 
     /**
-     * Whether somebody may do something with a topic. In its own account, its rights decide; else the policy of the topic must allow it,
-     * too.
+     * Returns whether a caller may perform an action on a topic. Within the topic's account, the caller's permissions
+     * decide; across accounts, the topic policy must also allow it.
      *
-     * @param action such as {@code sns:Publish}
-     * @param keys the values of condition keys, which are passed in lower case
+     * @param action an action such as {@code sns:Publish}
+     * @param keys returns the values of a lowercase condition key
      */
     boolean allows(Identity caller, String action, Name topic, String policy, Function<String, List<String>> keys) {
         PolicyRequest asked = new PolicyRequest(identities.get().principals(caller, false), action, topic.arn(), keys);
@@ -120,14 +131,14 @@ public final class Topics {
     }
 
     /**
-     * Whether a rule may tell events to a topic.
+     * Returns whether a caller's rule may publish events to a topic.
      *
-     * @return empty if the ARN names no topic that exists
+     * @return empty if the ARN is not that of an existing topic
      */
     Optional<Boolean> mayPublish(Identity caller, String arn) throws IOException {
         Optional<Name> topic = Name.parse(arn);
         Optional<String> policy = topic.isEmpty() ? Optional.empty() : policy(topic.get());
-        // Who may set up a bucket may tell the topics of its own account.
+        // A caller that may configure a bucket may publish to its own account's topics.
         return policy.map(text -> topic.get().account.equals(account(caller))
                 || allows(caller, "sns:Publish", topic.get(), text, key -> List.of()));
     }

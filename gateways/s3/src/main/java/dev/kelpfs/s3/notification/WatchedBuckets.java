@@ -26,11 +26,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The buckets that have rules for one target, in their state at the time of the changes that are being sent, which can be long ago. So the
- * last events of a deleted bucket are still sent, and a new rule does not apply to earlier changes. Not safe for several threads.
+ * The buckets that have rules for one target, as of the change log position being delivered, which can be far in the
+ * past. As a result, the last events of a deleted bucket are still sent, and a new rule does not apply to earlier
+ * changes. Not thread-safe.
  */
 final class WatchedBuckets {
-    /** What messages tell of a bucket. */
+    /** The bucket attributes needed to build messages. */
     private static final Set<String> KEPT = Set.of(EventRule.ATTRIBUTE, ObjectAttributes.OWNER, BucketConfiguration.LOCATION);
 
     private final String directory;
@@ -39,13 +40,17 @@ final class WatchedBuckets {
 
     private record Watched(Entry settings, List<EventRule> rules) {}
 
-    /** @param target its id */
+    /**
+     * Creates an empty set.
+     *
+     * @param target the target ID
+     */
     WatchedBuckets(EntryPath directory, String target) {
         this.directory = directory.toString();
         this.target = target;
     }
 
-    /** Adds the buckets of {@link #stored}. */
+    /** Restores the buckets returned by {@link #stored}. */
     void restore(Map<String, ByteString> stored) throws InvalidProtocolBufferException {
         for (ByteString each : stored.values()) set(Entry.parseFrom(each));
     }
@@ -56,7 +61,7 @@ final class WatchedBuckets {
         return stored;
     }
 
-    /** Adds the buckets as they were at a moment that is not long ago. */
+    /** Loads the buckets as they were at a recent point in time. */
     void readAt(FileTree files, long nanos) throws IOException {
         Map<String, Entry> now = new HashMap<>();
         files.list(files.buckets(), NameRange.ALL, entry -> {
@@ -71,7 +76,7 @@ final class WatchedBuckets {
         now.values().forEach(this::set);
     }
 
-    /** Whether a bucket itself was made, changed or deleted. */
+    /** Returns whether a change creates, modifies or deletes a bucket itself. */
     boolean isOfBucket(SubscribeMetadataResponse event) {
         return event.getDirectory().equals(directory);
     }
@@ -103,14 +108,18 @@ final class WatchedBuckets {
         }
     }
 
-    /** Whether the rules for this target are others after a change of a bucket. */
+    /** Returns whether a bucket change alters the rules for this target. */
     boolean changesRules(SubscribeMetadataResponse event) {
         EventNotification change = event.getEventNotification();
         return !rules(change.getOldEntry()).equals(rules(change.getNewEntry()))
                 || !change.getOldEntry().getName().equals(change.getNewEntry().getName());
     }
 
-    /** Changes the rules. @return a test message if the target got a new one */
+    /**
+     * Applies a bucket change to the rules.
+     *
+     * @return a test message if the target got a new rule
+     */
     Optional<String> apply(SubscribeMetadataResponse event) {
         EventNotification change = event.getEventNotification();
         watched.remove(change.getOldEntry().getName());
@@ -124,7 +133,7 @@ final class WatchedBuckets {
                 .put("Time", XmlResponses.time(Instant.EPOCH.plusNanos(event.getTsNs()))).put("Bucket", bucket.getName())));
     }
 
-    /** The message about an event; empty if no rule wants it. */
+    /** Returns the message for an event, or empty if no rule matches it. */
     Optional<String> message(ObjectEvent event) {
         Watched bucket = watched.get(event.bucket());
         if (bucket == null) return Optional.empty();

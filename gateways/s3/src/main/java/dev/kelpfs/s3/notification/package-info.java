@@ -1,7 +1,7 @@
 /**
- * Sends the events of buckets to the targets that operators have defined. {@link dev.kelpfs.s3.notification.Deliveries} has one delivery
- * for each target, which follows the filer's log of changes; how far it is is kept in the filer, so that another gateway can go on.
- * {@link dev.kelpfs.s3.notification.NotificationHandlers} has the rules of buckets.
+ * Delivers bucket events to operator-defined targets. {@link dev.kelpfs.s3.notification.Deliveries} runs one delivery
+ * per target, which tails the filer's change log and checkpoints its position in the filer so that another gateway can
+ * take over. {@link dev.kelpfs.s3.notification.NotificationHandlers} manages the bucket rules.
  *
  * <p>Source: docs/protocol/s3.md, Events.
  */

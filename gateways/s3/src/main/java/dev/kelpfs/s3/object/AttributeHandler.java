@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The operation GetObjectAttributes. Safe for all threads. */
+/** Handles GetObjectAttributes. Thread-safe. */
 public final class AttributeHandler {
     private static final String HEADER = "x-amz-object-attributes";
     private static final Set<String> KNOWN = Set.of("ETag", "Checksum", "ObjectParts", "StorageClass", "ObjectSize");
@@ -37,7 +37,7 @@ public final class AttributeHandler {
             throw S3Error.INVALID_ARGUMENT.failure(HEADER + " must list one or more of " + String.join(", ", new TreeSet<>(KNOWN)));
         }
         StoredObject object = objects.require(call.address(), call.version());
-        // They are a secret as the content is: who reads them needs the same key.
+        // The attributes are as confidential as the content, so reading them requires the same key.
         Encryption.requireReadable(call.request().headers(), object.entry());
         XmlWriter xml = XmlWriter.document("GetObjectAttributesResponse");
         if (wanted.contains("ETag")) xml.text("ETag", object.etag());
@@ -65,7 +65,7 @@ public final class AttributeHandler {
                 .text("IsTruncated", shown.size() < rest.size());
         if (!shown.isEmpty()) xml.text("NextPartNumberMarker", shown.getLast().number());
         Optional<ObjectChecksum> whole = ObjectAttributes.checksum(object.entry().getExtendedMap());
-        // As in S3, single parts are listed only if they have checksums.
+        // As in S3, individual parts are listed only if they have checksums.
         for (ObjectPart part : whole.isEmpty() ? List.<ObjectPart>of() : shown) {
             xml.open("Part").text("PartNumber", part.number()).text("Size", part.end() - part.start());
             if (!part.checksum().isEmpty()) xml.text(whole.get().algorithm().element(), part.checksum());

@@ -14,7 +14,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** DeleteObjects: deletes many keys in one request, with a permission check and a result for each. */
+/** Handles DeleteObjects, which deletes many keys in one request, with a permission check and a result for each. */
 public final class BatchDeletion {
     private static final Logger LOG = LoggerFactory.getLogger(BatchDeletion.class);
     private static final int MAX_KEYS = 1000;

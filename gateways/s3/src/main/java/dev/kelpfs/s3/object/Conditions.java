@@ -12,19 +12,23 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks conditional headers against the current object, in the transaction that changes it. */
+/** Evaluates conditional headers against the current object, inside the transaction that changes it. */
 public final class Conditions {
     private static final List<String> OF_WRITES = List.of("If-Match", "If-None-Match", "If-Unmodified-Since");
 
     private Conditions() {}
 
-    /** Refuses a write before its content is copied, if its conditions do not hold even now. The transaction checks them again. */
+    /**
+     * Rejects a write before its content is copied if the conditions already fail. The transaction checks them again.
+     */
     static void requireWritableNow(S3Call call, ObjectTree objects) throws IOException {
         if (OF_WRITES.stream().noneMatch(call.request().headers()::contains)) return;
         requireWritable(call.request(), objects.find(call.address()));
     }
 
     /**
+     * Checks the conditions of a write.
+     *
      * @throws dev.kelpfs.s3.protocol.S3Exception PreconditionFailed, or NoSuchKey if an ETag is expected and the object
      *     does not exist
      */
@@ -36,12 +40,19 @@ public final class Conditions {
         throw current.map(object -> failed(request, object)).orElseGet(S3Error.PRECONDITION_FAILED::failure);
     }
 
-    /** The refusal, which names the first condition that did not hold. Libraries tell by it whether an object exists already. */
+    /**
+     * Returns the error, naming the first condition that failed. Client libraries use it to detect that an object
+     * already exists.
+     */
     static S3Exception failed(Request request, StoredObject object) {
         return S3Error.PRECONDITION_FAILED.failure().with("Condition", failedHeader(request, object, ""));
     }
 
-    /** @param start of the headers of a source; empty for those of the object itself */
+    /**
+     * Returns the header of the failed condition.
+     *
+     * @param prefix the prefix of the source headers; empty for those of the object itself
+     */
     private static String failedHeader(Request request, StoredObject object, String start) {
         Optional<String> match = request.header(start + "If-Match");
         if (match.isPresent() && !names(match.get(), object)) return start + "If-Match";
@@ -51,10 +62,10 @@ public final class Conditions {
     }
 
     /**
-     * Conditions on a deletion.
+     * Checks the conditions of a delete.
      *
-     * @param tag expected ETag, size and time of the object; each empty if it does not matter
-     * @throws dev.kelpfs.s3.protocol.S3Exception PreconditionFailed, NoSuchKey
+     * @param tag the expected ETag; like the size and time, empty to match any
+     * @throws dev.kelpfs.s3.protocol.S3Exception PreconditionFailed or NoSuchKey
      */
     static void requireExpected(String tag, String size, String time, Optional<StoredObject> current) {
         if (tag.isEmpty() && size.isEmpty() && time.isEmpty()) return;
@@ -66,9 +77,9 @@ public final class Conditions {
     }
 
     /**
-     * Conditions on the source of a copy or a renaming.
+     * Checks the conditions on the source of a copy or rename.
      *
-     * @param header that names the source; those of the conditions begin with it
+     * @param header the header that names the source, which is also the prefix of the condition headers
      * @throws dev.kelpfs.s3.protocol.S3Exception PreconditionFailed
      */
     static void requireSource(Request request, StoredObject source, String header) {

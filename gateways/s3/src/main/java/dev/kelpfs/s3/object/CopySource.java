@@ -18,7 +18,10 @@ public final class CopySource {
 
     private CopySource() {}
 
-    /** The id of the version that is copied, or an empty text for the latest one; none if the request is no copy. */
+    /**
+     * Returns the ID of the version to copy, which is an empty string for the latest, or an empty optional if the
+     * request is not a copy.
+     */
     public static Optional<String> version(Request request) {
         return request.header(HEADER).map(text -> {
             int version = text.indexOf(VERSION);
@@ -27,10 +30,10 @@ public final class CopySource {
     }
 
     /**
-     * Parses the percent-encoded form {@code [/]bucket/key}, which a version may follow. A plus sign stands for a blank, as on AWS; some
-     * programs mean the sign itself, so that it counts if there is no object with a blank.
+     * Parses the percent-encoded form {@code [/]bucket/key}, optionally followed by a version. As on AWS, a plus sign
+     * means a space. Some clients mean a literal plus, so that is the fallback if no object with a space exists.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception if it is invalid
+     * @throws dev.kelpfs.s3.protocol.S3Exception if the header is invalid
      */
     static ObjectAddress address(S3Call call, ObjectTree objects) throws IOException {
         String text = call.header(HEADER);
@@ -45,13 +48,17 @@ public final class CopySource {
         return objects.find(spaced, version(call.request()).orElse("")).isPresent() ? spaced : sent;
     }
 
-    /** Decodes the path in a header. @throws dev.kelpfs.s3.protocol.S3Exception InvalidArgument */
+    /**
+     * Decodes the path in a header.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidArgument
+     */
     static String decoded(String header, String path) {
         return PercentCoding.decodePath(path)
                 .orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure(header + " contains a % that is not followed by two hex digits"));
     }
 
-    /** Returns the object, after checking the caller's permission and the conditions. */
+    /** Returns the source object after checking the caller's permission and the conditions. */
     public static StoredObject require(S3Call call, ObjectTree objects) throws IOException {
         ObjectAddress address = address(call, objects);
         String version = version(call.request()).orElse("");
@@ -72,7 +79,7 @@ public final class CopySource {
         }
     }
 
-    /** Adds the header that names the copied version. */
+    /** Adds the header that identifies the copied version. */
     public static Response describe(Response response, StoredObject source) {
         return source.versionId().isEmpty() ? response : response.header("x-amz-copy-source-version-id", source.versionId());
     }

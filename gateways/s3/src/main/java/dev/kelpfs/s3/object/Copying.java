@@ -24,7 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** CopyObject. Safe for all threads. Source: docs/protocol/s3.md, Copies. */
+/** Handles CopyObject. Thread-safe. Source: docs/protocol/s3.md, Copying objects. */
 public final class Copying {
     private final ObjectTree objects;
     private final ObjectWriter writer;
@@ -82,7 +82,10 @@ public final class Copying {
         }
     }
 
-    /** A body of unknown length may be empty: proxies make it of a request whose end comes later than its head. */
+    /**
+     * Returns whether the request has a body. A body of unknown length may be empty: proxies produce one when the end
+     * of a request arrives after its headers.
+     */
     private static boolean hasContent(S3Call call) throws IOException {
         long bytes = call.request().contentLength();
         return bytes > 0 || (bytes == Request.UNKNOWN_LENGTH && call.document().length > 0);
@@ -115,7 +118,9 @@ public final class Copying {
                 .orElseThrow(() -> S3Error.INVALID_REQUEST.failure("Checksum algorithm provided is unsupported: " + name)));
     }
 
-    /** Tags can decide who may do what with an object. So copying them requires the permissions to read and to write tags. */
+    /**
+     * Requires permission to read and write tags before they are copied, because tags can control access to an object.
+     */
     private void requireTags(S3Call call) throws IOException {
         ObjectAddress source = CopySource.address(call, objects);
         S3Operation reading = S3Operation.GET_OBJECT_TAGGING.ofVersion(CopySource.version(call.request()).orElse(""));
@@ -139,7 +144,7 @@ public final class Copying {
         (replacesTags ? sent : source.entry().getExtendedMap()).forEach((name, value) -> {
             if (name.startsWith(ObjectTags.PREFIX)) attributes.put(name, value);
         });
-        // These are always of the request, not of the source.
+        // These always come from the request, never from the source.
         for (String name : List.of(ObjectAttributes.STORAGE_CLASS, ObjectAttributes.REDIRECT)) {
             attributes.remove(name);
             if (sent.containsKey(name)) attributes.put(name, sent.get(name));

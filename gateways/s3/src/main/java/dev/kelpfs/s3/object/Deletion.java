@@ -9,7 +9,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** DeleteObject: deletes an object, or one of its versions for good. Safe for all threads. */
+/** Handles DeleteObject, which deletes an object or permanently deletes one of its versions. Thread-safe. */
 public final class Deletion {
     private final ObjectTree objects;
     private final InstantSource clock;
@@ -20,10 +20,10 @@ public final class Deletion {
     }
 
     /**
-     * What was deleted or created.
+     * The result of a delete.
      *
-     * @param versionId of the deleted version, or of the new delete marker; empty if the bucket has no versions
-     * @param isMarker whether it is a delete marker
+     * @param versionId the ID of the deleted version or the new delete marker; empty if the bucket is unversioned
+     * @param isMarker whether that version is a delete marker
      */
     record Result(String versionId, boolean isMarker) {}
 
@@ -38,9 +38,10 @@ public final class Deletion {
     /**
      * Deletes an object if it exists.
      *
-     * @param version empty for the latest; in buckets with versioning a delete marker takes its place
-     * @param check is given the version that is about to be deleted
-     * @throws dev.kelpfs.s3.protocol.S3Exception AccessDenied if the version is protected by its object lock
+     * @param version the version to delete, or empty for the latest, which in a versioned bucket creates a delete
+     *     marker
+     * @param check called with the version about to be deleted
+     * @throws dev.kelpfs.s3.protocol.S3Exception AccessDenied if Object Lock protects the version
      */
     Result delete(S3Call call, String key, String version, ObjectWriter.Check check) throws IOException {
         ObjectAddress address = call.address().with(key);

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Text in headers that is not ASCII, as S3 returns metadata: {@code =?UTF-8?B?S8O2bG4=?=}. Headers have one character for each byte here.
- * Pure.
+ * Encodes and decodes non-ASCII header text the way S3 returns metadata: {@code =?UTF-8?B?S8O2bG4=?=}. Header strings
+ * hold one character per byte. Stateless.
  *
  * <p>Source: RFC 2047, sections 2 and 4; https://docs.aws.amazon.com/AmazonS3/latest/userguide/UsingMetadata.html.
  */
@@ -21,7 +21,7 @@ final class EncodedWord {
 
     private EncodedWord() {}
 
-    /** The value of a header for a stored text; the text itself if it is ASCII. */
+    /** Returns the header value for stored text, which is unchanged if it is ASCII. */
     static String encode(String stored) {
         if (stored.chars().allMatch(character -> character < 0x80)) return stored;
         byte[] bytes = stored.getBytes(StandardCharsets.ISO_8859_1);
@@ -29,10 +29,10 @@ final class EncodedWord {
         return "=?UTF-8?B?" + Base64.getEncoder().encodeToString(text) + "?=";
     }
 
-    /** The text to be stored for the value of a header, with its encoded words decoded. Words that nobody can read stay as they are. */
+    /** Decodes the encoded words in a header value for storage. Undecodable words are left unchanged. */
     static String decode(String sent) {
         if (!sent.contains("=?")) return sent;
-        // Blanks between two words only separate them.
+        // Whitespace between two encoded words is only a separator.
         return WORD.matcher(BETWEEN.matcher(sent).replaceAll("")).replaceAll(word -> Matcher.quoteReplacement(decode(word.group(),
                 word.group(1), word.group(2), word.group(3))));
     }
@@ -43,7 +43,7 @@ final class EncodedWord {
                     : ESCAPE.matcher(text.replace('_', ' ')).replaceAll(escape -> Matcher.quoteReplacement(
                             String.valueOf((char) Integer.parseInt(escape.group(1), 16)))).getBytes(StandardCharsets.ISO_8859_1);
             String decoded = new String(bytes, Charset.forName(charset));
-            // What cannot stand in a header later is not decoded.
+            // Do not decode text that could not be sent back in a header.
             boolean isPrintable = decoded.chars().noneMatch(character -> character < ' ' || character == 0x7f);
             return isPrintable ? new String(decoded.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1) : word;
         } catch (IllegalArgumentException unknown) {

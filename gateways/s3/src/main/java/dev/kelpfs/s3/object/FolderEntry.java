@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A directory of the filer that is also an object. S3 allows the objects {@code a}, {@code a/} and {@code a/b} side by
- * side. The directory has the content and attributes of {@code a} or {@code a/}; if both exist, of {@code a}, and
- * {@code a/} is stored in an attribute. Immutable.
+ * A filer directory that is also an object. S3 allows the objects {@code a}, {@code a/} and {@code a/b} to coexist. The
+ * directory entry carries the content and attributes of {@code a} or {@code a/}; if both exist, it carries {@code a},
+ * and {@code a/} is stored in an attribute. Immutable.
  *
  * <p>Source: docs/protocol/s3.md, Keys that end in a slash.
  *
@@ -21,10 +21,12 @@ import java.util.Set;
  * @param marker the object with a trailing slash
  */
 record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entry> marker) {
-    /** Largest content of an object {@code a/} that is stored inside its entry. */
+    /** Maximum content size of an object {@code a/} that is stored inline in its entry. */
     static final int MAX_CONTENT_BYTES = 4 << 10;
 
-    /** Attribute with the object {@code a/}; an empty value means that the directory itself is that object. */
+    /**
+     * The attribute that holds the object {@code a/}; an empty value means that the directory itself is that object.
+     */
     private static final String MARKER = "Kelp-Folder-Marker";
     private static final Set<String> FOLDER_TYPES = Set.of("httpd/unix-directory", "application/x-directory");
 
@@ -43,7 +45,7 @@ record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entry> mark
         return new FolderEntry(plain, isObject ? Optional.of(carried) : Optional.empty(), Optional.empty());
     }
 
-    /** Whether SeaweedFS created this directory as an object with a trailing slash, which has its content in the entry. */
+    /** Returns whether SeaweedFS created this directory as an object with a trailing slash, whose content is inline. */
     private static boolean isMarker(Entry entry) {
         return entry.getChunksCount() == 0
                 && (!entry.getContent().isEmpty() || FOLDER_TYPES.contains(entry.getAttributes().getMime()));
@@ -70,10 +72,10 @@ record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entry> mark
     }
 
     /**
-     * The directory entry as it is stored.
+     * Returns the directory entry in its stored form.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception NotImplemented if there are both objects, and {@code a/} has data at volume servers:
-     *     the filer would not find it in the attribute, and delete it as unused
+     * @throws dev.kelpfs.s3.protocol.S3Exception NotImplemented if both objects exist and {@code a/} has data on volume
+     *     servers, because the filer would not see chunks inside the attribute and would delete them as unreferenced
      */
     Entry toEntry() {
         if (isPlain()) return directory;

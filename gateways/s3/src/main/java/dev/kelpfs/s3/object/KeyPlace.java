@@ -5,15 +5,15 @@ import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.version.VersionFolder;
 import java.nio.charset.StandardCharsets;
 
-/** Where an object is in the filer. */
+/** The location of an object in the filer. */
 record KeyPlace(EntryPath bucket, String key) {
-    /** The path of its null version; {@code a} and {@code a/} have the same path. */
+    /** Returns the path of the null version; {@code a} and {@code a/} have the same path. */
     EntryPath object() {
         return EntryPath.parse(bucket + "/" + key);
     }
 
     /**
-     * The directory with its other versions, if there are any.
+     * Returns the directory that holds the other versions, if any.
      *
      * @throws dev.kelpfs.s3.protocol.S3Exception KeyTooLongError if the name would be too long with the suffix
      */
@@ -24,13 +24,13 @@ record KeyPlace(EntryPath bucket, String key) {
         return EntryPath.parse(bucket + "/" + key + VersionFolder.SUFFIX);
     }
 
-    /** Whether the name of the directory with the versions would not be too long. */
+    /** Returns whether the name of the versions directory fits within the length limit. */
     boolean canHaveVersions() {
         String name = key.substring(key.lastIndexOf('/') + 1) + VersionFolder.SUFFIX;
         return name.getBytes(StandardCharsets.UTF_8).length <= EntryPath.MAX_NAME_BYTES;
     }
 
-    /** The directory that holds the object and its versions, and nothing above the last slash of the key. */
+    /** Returns the directory that holds the object and its versions, which is the key up to its last slash. */
     EntryPath directory() {
         return isMarker() ? object() : object().parent();
     }

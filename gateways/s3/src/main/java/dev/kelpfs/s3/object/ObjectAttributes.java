@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Converts the metadata of an object to and from the extended attributes of its entry. Pure.
+ * Converts object metadata to and from the extended attributes of an entry. Stateless.
  *
- * <p>Source: docs/protocol/s3.md, Attributes of objects.
+ * <p>Source: docs/protocol/s3.md, Object attributes.
  */
 public final class ObjectAttributes {
     public static final String ETAG = "Seaweed-X-Amz-ETag";
@@ -47,7 +47,11 @@ public final class ObjectAttributes {
 
     private ObjectAttributes() {}
 
-    /** The attributes for the headers of an upload. @throws dev.kelpfs.s3.protocol.S3Exception if a header is invalid */
+    /**
+     * Converts the headers of an upload to attributes.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception if a header is invalid
+     */
     public static Map<String, ByteString> of(HttpHeaders headers) {
         Map<String, ByteString> attributes = new LinkedHashMap<>();
         for (String name : HEADERS) {
@@ -81,7 +85,7 @@ public final class ObjectAttributes {
         return attributes;
     }
 
-    /** The attributes of an object that a copy keeps. */
+    /** Returns the attributes that a copy inherits. */
     static Map<String, ByteString> copied(Map<String, ByteString> attributes) {
         Map<String, ByteString> kept = new LinkedHashMap<>();
         attributes.forEach((name, value) -> {
@@ -90,7 +94,7 @@ public final class ObjectAttributes {
         return kept;
     }
 
-    /** The attributes that describe the content of an object, with its parts. */
+    /** Returns the attributes that describe an object's content, including its parts. */
     static Map<String, ByteString> ofContent(Map<String, ByteString> attributes) {
         Map<String, ByteString> kept = new LinkedHashMap<>();
         attributes.forEach((name, value) -> {
@@ -105,7 +109,11 @@ public final class ObjectAttributes {
                 .filter(each -> !each.isEmpty() && !each.toLowerCase(Locale.ROOT).equals("aws-chunked")).collect(Collectors.joining(","));
     }
 
-    /** @param checksum of the whole object */
+    /**
+     * Stores a checksum in the attributes.
+     *
+     * @param checksum the checksum of the whole object
+     */
     public static void putChecksum(Map<String, ByteString> attributes, ObjectChecksum checksum) {
         attributes.put(CHECKSUM_HEADER, bytes(checksum.algorithm().header()));
         attributes.put(CHECKSUM_VALUE, bytes(checksum.value()));
@@ -117,28 +125,32 @@ public final class ObjectAttributes {
                 algorithm, text(attributes, CHECKSUM_VALUE), ObjectChecksum.isComposite(text(attributes, CHECKSUM_TYPE))));
     }
 
-    /** Id of the account that owns a bucket or object; empty if unknown. */
+    /** Returns the ID of the account that owns a bucket or object, or an empty string if unknown. */
     public static String owner(Entry entry) {
         return entry.getExtendedOrDefault(OWNER, ByteString.EMPTY).toStringUtf8();
     }
 
-    /** What a bucket says about access control lists in it. */
+    /** Returns a bucket's ACL settings. */
     public static AclRules rules(Entry bucket) {
         return AclRules.of(bucket.getExtendedMap(), owner(bucket));
     }
 
-    /** The access control list of a bucket or object. */
+    /** Returns the ACL of a bucket or object. */
     public static AccessControlList acl(Entry entry) {
         return AccessControlList.parse(owner(entry), entry.getExtendedOrDefault(AccessControlList.ATTRIBUTE, ByteString.EMPTY));
     }
 
-    /** The value of an attribute as text, one character for each byte; empty if it is missing. */
+    /** Returns an attribute as text with one character per byte, or an empty string if it is missing. */
     public static String text(Map<String, ByteString> attributes, String name) {
         ByteString value = attributes.get(name);
         return value == null ? "" : value.toString(StandardCharsets.ISO_8859_1);
     }
 
-    /** @param text one character for each byte, as in headers */
+    /**
+     * Converts text to an attribute value.
+     *
+     * @param text one character per byte, as in headers
+     */
     public static ByteString bytes(String text) {
         return ByteString.copyFrom(text, StandardCharsets.ISO_8859_1);
     }

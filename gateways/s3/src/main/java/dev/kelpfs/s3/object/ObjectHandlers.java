@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Reads, writes and deletes single objects. Safe for all threads. */
+/** Reads, writes and deletes single objects. Thread-safe. */
 public final class ObjectHandlers {
     private static final int NOT_SATISFIABLE = 416;
 
@@ -41,10 +41,10 @@ public final class ObjectHandlers {
         this.ranges = new RangeResponses(RangeRules.SINGLE, random);
     }
 
-    /** GetObject and HeadObject. */
+    /** Handles GetObject and HeadObject. */
     public Response get(S3Call call) throws IOException, InterruptedException {
         StoredObject object = objects.require(call.address(), call.version());
-        // Refuses a wrong key before anything else is said about the object.
+        // Reject a wrong key before revealing anything about the object.
         Encryption.requireReadable(call.request().headers(), object.entry());
         switch (Preconditions.check(call.request(), object.quotedEtag(), object.modifiedSeconds())) {
             case NOT_MODIFIED -> {
@@ -63,7 +63,7 @@ public final class ObjectHandlers {
         boolean isRead = !call.request().method().name().equals("HEAD");
         if (!isRead && part.isPresent()) return part.get().describe(object, options, withChecksum);
         StoredObject here = isRead ? objects.withContent(call.bucket(), object) : object;
-        // What is said about an object needs no key.
+        // HEAD returns only metadata, which needs no decryption.
         RangeSource content = isRead
                 ? encryption.read(call.request().headers(), here.entry()) : (from, count) -> InputStream.nullInputStream();
         boolean isInChunks = Encryption.isPlain(here.entry()) && here.entry().getContent().isEmpty();
@@ -77,7 +77,7 @@ public final class ObjectHandlers {
                 .withHeader("Content-Range", "bytes */" + object.bytes());
     }
 
-    /** PutObject. */
+    /** Handles PutObject. */
     public Response put(S3Call call) throws IOException {
         ObjectTree.requireWritable(call.key());
         Map<String, ByteString> attributes = uploads.of(call.request().headers(), call.caller(), call.bucket());

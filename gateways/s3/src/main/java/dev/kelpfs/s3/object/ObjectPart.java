@@ -9,16 +9,16 @@ import dev.kelpfs.s3.protocol.S3Error;
 import java.util.List;
 
 /**
- * A part of an object that was uploaded in parts. Source: docs/protocol/s3.md, Attributes of objects.
+ * A part of an object that was created by a multipart upload. Source: docs/protocol/s3.md, Object attributes.
  *
- * @param start first byte in the object
- * @param end one after the last byte
- * @param checksum in base64, of the algorithm of the object; empty if there is none
+ * @param start the offset of the first byte in the object
+ * @param end the offset just past the last byte
+ * @param checksum the Base64 checksum, using the object's algorithm; empty if there is none
  */
 record ObjectPart(int number, long start, long end, String checksum) {
     private static final String BOUNDARIES = "X-Seaweedfs-Multipart-Part-Boundaries";
 
-    /** The parts in their order; none if the object was uploaded as a whole. */
+    /** Returns the parts in order, or an empty list if the object was uploaded in one piece. */
     static List<ObjectPart> of(StoredObject object) {
         String json = ObjectAttributes.text(object.entry().getExtendedMap(), BOUNDARIES);
         if (json.isEmpty()) return List.of();

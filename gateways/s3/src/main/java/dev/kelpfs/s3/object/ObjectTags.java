@@ -8,16 +8,16 @@ import dev.kelpfs.s3.protocol.XmlWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The tags of an object: one attribute for each. Pure. Source: docs/protocol/s3.md, Attributes of objects. */
+/** Object tags, each stored as one attribute. Stateless. Source: docs/protocol/s3.md, Object attributes. */
 public final class ObjectTags {
     static final String PREFIX = "X-Amz-Tagging-";
 
-    /** Most tags of an object. */
+    /** Maximum number of tags on an object. */
     public static final int MAX_TAGS = 10;
 
     private ObjectTags() {}
 
-    /** Parses the header {@code x-amz-tagging}, which has the form of a URL query. */
+    /** Parses the {@code x-amz-tagging} header, which is formatted as a URL query. */
     static Map<String, ByteString> ofHeader(String header) {
         QueryParameters parameters = QueryParameters.parse(header);
         Map<String, String> tags = new LinkedHashMap<>();
@@ -28,7 +28,7 @@ public final class ObjectTags {
         return attributes(tags);
     }
 
-    /** Parses the XML document {@code Tagging}. */
+    /** Parses a {@code Tagging} XML document. */
     public static Map<String, ByteString> ofDocument(byte[] document) {
         return attributes(TagSet.parse(document, MAX_TAGS));
     }
@@ -39,7 +39,7 @@ public final class ObjectTags {
         return attributes;
     }
 
-    /** The tags among the attributes of an object. */
+    /** Extracts the tags from an object's attributes. */
     public static Map<String, String> of(Map<String, ByteString> attributes) {
         Map<String, String> tags = new LinkedHashMap<>();
         attributes.forEach((name, value) -> {

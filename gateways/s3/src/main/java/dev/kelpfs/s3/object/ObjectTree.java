@@ -26,12 +26,12 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * Maps the objects of all buckets, and their versions, to entries of the filer. Safe for all threads.
+ * Maps the objects in all buckets, and their versions, to filer entries. Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Objects on the filer.
  */
 public final class ObjectTree {
-    /** The directory of incomplete multipart uploads in each bucket. */
+    /** The per-bucket directory for incomplete multipart uploads. */
     public static final String UPLOADS = ".uploads";
 
     private static final int MAX_BUCKET_NAME = 63;
@@ -40,7 +40,11 @@ public final class ObjectTree {
     private final InstantSource clock;
     private final ObjectVersions versions;
 
-    /** @param random makes the ids of versions different that are created at the same time */
+    /**
+     * Creates the mapping.
+     *
+     * @param random keeps the IDs of versions created at the same time distinct
+     */
     public ObjectTree(FileTree files, InstantSource clock, RandomGenerator random) {
         this.files = files;
         this.clock = clock;
@@ -51,24 +55,28 @@ public final class ObjectTree {
         return files;
     }
 
-    /** The path of a bucket. */
+    /** Returns a bucket's path. */
     public EntryPath bucket(String bucket) {
         return files.buckets().child(bucket);
     }
 
-    /** Finds the entry of a bucket; empty also for a name that no bucket can have. */
+    /** Returns a bucket's entry, or empty if it does not exist or the name is invalid. */
     public Optional<Entry> findBucket(String bucket) throws IOException {
         // Names with a leading dot are reserved for the filer.
         if (bucket.isEmpty() || bucket.startsWith(".") || bucket.length() > MAX_BUCKET_NAME) return Optional.empty();
         return files.find(bucket(bucket)).filter(EntryMode::isDirectory);
     }
 
-    /** Finds the entry of a bucket. @throws S3Exception NoSuchBucket */
+    /**
+     * Returns a bucket's entry.
+     *
+     * @throws S3Exception NoSuchBucket
+     */
     public Entry requireBucket(String bucket) throws IOException {
         return findBucket(bucket).orElseThrow(S3Error.NO_SUCH_BUCKET::failure);
     }
 
-    /** The path of an object without versions; {@code a} and {@code a/} have the same path. */
+    /** Returns the path of an unversioned object; {@code a} and {@code a/} have the same path. */
     public EntryPath path(ObjectAddress address) {
         return place(address).object();
     }
@@ -77,50 +85,60 @@ public final class ObjectTree {
         return new KeyPlace(bucket(address.bucket()), address.key());
     }
 
-    /** Whether the key is reserved for the server. */
+    /** Returns whether a key is reserved for the server. */
     public static boolean isReserved(String key) {
         if (key.equals(UPLOADS) || key.startsWith(UPLOADS + "/")) return true;
         return key.endsWith(VersionFolder.SUFFIX) || key.contains(VersionFolder.SUFFIX + "/");
     }
 
-    /** @throws S3Exception if the key is invalid for objects */
+    /**
+     * Checks that objects may be written under a key.
+     *
+     * @throws S3Exception if the key is reserved
+     */
     public static void requireWritable(String key) {
         if (!isReserved(key)) return;
         throw S3Error.INVALID_REQUEST.failure("keys under .uploads/ and names ending in .versions are reserved; use a different key");
     }
 
-    /** The object in an entry that is no version. @param marker whether its key ends with a slash */
+    /**
+     * Returns the object in an entry that is not a version file.
+     *
+     * @param marker whether its key ends with a slash
+     */
     public static Optional<Entry> at(Entry entry, boolean marker) {
         return PlainObjects.at(entry, marker);
     }
 
-    /** Finds the latest version of an object; empty if the object was deleted. */
+    /** Returns the latest version of an object, or empty if the object has been deleted. */
     public Optional<StoredObject> find(ObjectAddress address) throws IOException {
         return find(address, "").filter(object -> !object.isDeleteMarker());
     }
 
-    /** The same in a transaction, before it changes something. The object stays locked. */
+    /**
+     * Like {@link #find(ObjectAddress)}, but inside a transaction, before it makes any change. The object stays locked.
+     */
     public Optional<StoredObject> find(FileTree.Changes changes, ObjectAddress address) throws IOException {
         return find(EntryLookup.in(changes, files), address, "").filter(object -> !object.isDeleteMarker());
     }
 
-    /** Finds a version in a transaction, before it changes something. See {@link #find(ObjectAddress, String)}. */
+    /** Like {@link #find(ObjectAddress, String)}, but inside a transaction, before it makes any change. */
     public Optional<StoredObject> find(FileTree.Changes changes, ObjectAddress address, String version) throws IOException {
         return find(EntryLookup.in(changes, files), address, version);
     }
 
     /**
-     * Finds a version, which can be a delete marker.
+     * Finds a version, which may be a delete marker.
      *
-     * @param version its id; empty for the latest
+     * @param version the version ID; empty for the latest
      */
     public Optional<StoredObject> find(ObjectAddress address, String version) throws IOException {
         return find(files, address, version);
     }
 
     private Optional<StoredObject> find(EntryLookup entries, ObjectAddress address, String version) throws IOException {
-        // The bucket is read outside the transaction, which must not lock all of it. It cannot change meanwhile, because
-        // a lock on an object holds for its parents too.
+        // Read the bucket outside the transaction to avoid locking all of it. It cannot change in the meantime, because
+        // a lock on an object also covers its ancestors.
         boolean isPossible = !address.bucket().startsWith(".") && !isReserved(address.key())
                 && (version.isEmpty() || VersionId.isPossible(version));
         Optional<Entry> settings = isPossible ? files.find(bucket(address.bucket())) : Optional.empty();
@@ -132,16 +150,20 @@ public final class ObjectTree {
         return version.isEmpty() ? versions.latest(entries, place) : versions.find(entries, place, version);
     }
 
-    /** Whether objects of the bucket can have versions. @throws S3Exception NoSuchBucket */
+    /**
+     * Returns whether a bucket's objects can have versions.
+     *
+     * @throws S3Exception NoSuchBucket
+     */
     public boolean hasVersions(String bucket) throws IOException {
         return Versioning.of(requireBucket(bucket)) != Versioning.OFF;
     }
 
     /**
-     * What listings show of the latest version; empty if the object was deleted.
+     * Returns the listing view of the latest version, or empty if the object has been deleted.
      *
-     * @param object the object without versions, or the null version
-     * @param folder the directory with the versions
+     * @param object the unversioned object or the null version
+     * @param folder the versions directory
      */
     public Optional<StoredObject> latest(ObjectAddress address, Optional<Entry> object, Optional<Entry> folder) throws IOException {
         if (folder.isEmpty()) return object.map(entry -> new StoredObject(address.key(), entry));
@@ -153,12 +175,12 @@ public final class ObjectTree {
     }
 
     /**
-     * Visits the versions of an object, newest first, until the visitor returns false.
+     * Visits an object's versions, newest first, until the visitor returns false.
      *
-     * @param object the object without versions, or the null version
-     * @param folder the directory with the versions
-     * @param after id of the version after which to begin, which need not exist any more; empty for all
-     * @return false if the visitor returned false
+     * @param object the unversioned object or the null version
+     * @param folder the versions directory
+     * @param after the version ID to start after, which need not exist anymore; empty for all
+     * @return false if the visitor stopped the iteration
      */
     public boolean versions(
             ObjectAddress address, Optional<Entry> object, Optional<Entry> folder, String after, VersionVisitor visitor)
@@ -166,17 +188,21 @@ public final class ObjectTree {
         return new VersionSequence(files, place(address), object, folder, visitor).visit(after);
     }
 
-    /** @throws S3Exception NoSuchBucket, NoSuchKey */
+    /**
+     * Returns the latest version of an object.
+     *
+     * @throws S3Exception NoSuchBucket or NoSuchKey
+     */
     public StoredObject require(ObjectAddress address) throws IOException {
         return require(files, address, "");
     }
 
     /**
-     * Finds an object or a version of it.
+     * Returns an object or one of its versions.
      *
-     * @param version its id; empty for the latest
-     * @throws S3Exception NoSuchBucket, NoSuchKey, NoSuchVersion; InvalidArgument if the id cannot be one;
-     *     MethodNotAllowed if it is that of a delete marker
+     * @param version the version ID; empty for the latest
+     * @throws S3Exception NoSuchBucket, NoSuchKey or NoSuchVersion; InvalidArgument if the ID is malformed;
+     *     MethodNotAllowed if it is the ID of a delete marker
      */
     public StoredObject require(ObjectAddress address, String version) throws IOException {
         return require(files, address, version);
@@ -198,12 +224,16 @@ public final class ObjectTree {
         throw deleted.withHeader("x-amz-delete-marker", "true").withHeader(StoredObject.VERSION_HEADER, object.versionId());
     }
 
-    /** @throws S3Exception InvalidArgument if the text cannot be the id of a version */
+    /**
+     * Validates a version ID.
+     *
+     * @throws S3Exception InvalidArgument if it is malformed
+     */
     static void requirePossible(String version) {
         if (!version.isEmpty() && !VersionId.isPossible(version)) throw S3Error.INVALID_ARGUMENT.failure("Invalid version id specified");
     }
 
-    /** An object whose content is about to be read; it is fetched if it is at a mounted remote storage. */
+    /** Prepares an object for reading by fetching its content if it is only in mounted remote storage. */
     StoredObject withContent(String bucket, StoredObject object) throws IOException {
         if (!EntryContent.isRemoteOnly(object.entry())) return object;
         EntryPath path = ObjectVersions.path(place(new ObjectAddress(bucket, object.key())), object);
@@ -211,10 +241,11 @@ public final class ObjectTree {
     }
 
     /**
-     * Writes an object: as a new version, or in place of the existing one, as the bucket is set. The bucket must exist.
+     * Writes an object, as a new version or by overwriting, depending on the bucket's versioning state. The bucket must
+     * exist.
      *
-     * @param changes has a lock on the path of the object, so that the bucket cannot change
-     * @return the object as it is stored
+     * @param changes a transaction that locks the object's path, so that the bucket cannot change
+     * @return the object as stored
      */
     public StoredObject put(FileTree.Changes changes, ObjectAddress address, Entry object) throws IOException {
         KeyPlace place = place(address);
@@ -232,10 +263,10 @@ public final class ObjectTree {
     }
 
     /**
-     * Changes attributes of a version in place, but none that listings show.
+     * Modifies a version's attributes in place. Must not be used for attributes that appear in listings.
      *
-     * @param version its id; empty for the latest
-     * @throws S3Exception as {@link #require(ObjectAddress, String)}, or from the edit
+     * @param version the version ID; empty for the latest
+     * @throws S3Exception as for {@link #require(ObjectAddress, String)}, or if the edit throws it
      */
     public StoredObject edit(ObjectAddress address, String version, UnaryOperator<Entry> edit) throws IOException {
         requireBucket(address.bucket());
@@ -248,10 +279,10 @@ public final class ObjectTree {
     }
 
     /**
-     * Deletes the latest version, if there is one. In buckets with versioning a delete marker takes its place.
+     * Deletes the latest version, if any. In a versioned bucket, this creates a delete marker.
      *
-     * @param owner account that owns the marker
-     * @return the marker; empty if the bucket has no versions
+     * @param owner the account that will own the marker
+     * @return the marker, or empty if the bucket is unversioned
      */
     public Optional<StoredObject> delete(FileTree.Changes changes, ObjectAddress address, String owner) throws IOException {
         KeyPlace place = place(address);
@@ -267,7 +298,7 @@ public final class ObjectTree {
                 ? versions.add(changes, place, marker) : versions.putNullMarker(changes, place, marker));
     }
 
-    /** Changes the storage class of a version. Its data stays where it is. */
+    /** Changes a version's storage class without moving its data. */
     public void putStorageClass(FileTree.Changes changes, String bucket, StoredObject version, String storageClass) throws IOException {
         Entry changed = version.entry().toBuilder()
                 .putExtended(ObjectAttributes.STORAGE_CLASS, ObjectAttributes.bytes(storageClass)).build();
@@ -276,12 +307,12 @@ public final class ObjectTree {
         ObjectVersions.replace(changes, place, version, changed);
     }
 
-    /** Whether an object has no other version than this delete marker. */
+    /** Returns whether a delete marker is its object's only version. */
     public boolean isOnlyVersion(FileTree.Changes changes, String bucket, StoredObject marker) throws IOException {
         return ObjectVersions.isOnlyVersion(EntryLookup.in(changes, files), place(new ObjectAddress(bucket, marker.key())), marker);
     }
 
-    /** Deletes one version for good. The caller has checked its object lock. */
+    /** Permanently deletes one version. The caller must have checked Object Lock. */
     public void deleteVersion(FileTree.Changes changes, String bucket, StoredObject version) throws IOException {
         KeyPlace place = place(new ObjectAddress(bucket, version.key()));
         if (place.canHaveVersions()) versions.remove(changes, place, version);

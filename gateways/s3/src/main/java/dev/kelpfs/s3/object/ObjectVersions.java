@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Reads and changes the versions of single objects. Each change moves the pointer to the latest version in the same
- * transaction, so no reader sees a state in between. Safe for all threads.
+ * Reads and modifies the versions of individual objects. Every change updates the latest-version pointer in the same
+ * transaction, so readers never see an intermediate state. Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Versions on the filer.
  */
@@ -33,12 +33,12 @@ final class ObjectVersions {
         this.random = random;
     }
 
-    /** Finds the latest version, which can be a delete marker. */
+    /** Finds the latest version, which may be a delete marker. */
     Optional<StoredObject> latest(EntryLookup entries, KeyPlace place) throws IOException {
         Optional<VersionFolder> folder = folder(entries, place);
         if (folder.isEmpty()) {
             Optional<StoredObject> only = plain(entries, place);
-            // Outside a transaction, a version may have been added, and the null version deleted, between the two reads.
+            // Outside a transaction, a version may have been added and the null version deleted between the two reads.
             return only.isPresent() || folder(entries, place).isEmpty() ? only : latest(entries, place);
         }
         Optional<StoredObject> named = folder.get().isNullLatest() ? plain(entries, place)
@@ -46,7 +46,7 @@ final class ObjectVersions {
         return named.isPresent() ? named : newest(entries, place, "");
     }
 
-    /** Finds a version by its id, which can be a delete marker. */
+    /** Finds a version, which may be a delete marker, by its ID. */
     Optional<StoredObject> find(EntryLookup entries, KeyPlace place, String id) throws IOException {
         return id.equals(VersionId.NULL) ? nullVersion(entries, place) : file(entries, place, VersionFolder.fileName(id));
     }
@@ -69,9 +69,9 @@ final class ObjectVersions {
     }
 
     /**
-     * Searches the newest version, because the directory does not name it, or names one that does not exist.
+     * Scans for the newest version, for when the directory's pointer is missing or dangling.
      *
-     * @param except id of a version that does not count; empty for none
+     * @param except the ID of a version to ignore; empty for none
      */
     private static Optional<StoredObject> newest(EntryLookup entries, KeyPlace place, String except) throws IOException {
         StoredObject[] best = new StoredObject[1];
@@ -80,7 +80,7 @@ final class ObjectVersions {
             StoredObject version = StoredObject.ofVersion(place.key(), entry);
             if (version.versionId().equals(except)) return true;
             if (best[0] == null || version.versionNanos() > best[0].versionNanos()) best[0] = version;
-            // Reversed times are in order, and come after all others.
+            // IDs with reversed timestamps are already ordered, and sort after all others.
             return !VersionId.isReversed(version.versionId());
         });
         Optional<StoredObject> withoutId = except.equals(VersionId.NULL) ? Optional.empty() : nullVersion(entries, place);
@@ -88,7 +88,7 @@ final class ObjectVersions {
         return Optional.of(best[0]);
     }
 
-    /** Adds a version, which becomes the latest one. */
+    /** Adds a version and makes it the latest. */
     StoredObject add(Changes changes, KeyPlace place, Entry object) throws IOException {
         Optional<StoredObject> former = latest(EntryLookup.in(changes, files), place);
         long nanos = nanosAfter(former, object);
@@ -101,7 +101,7 @@ final class ObjectVersions {
         return new StoredObject(place.key(), version);
     }
 
-    /** Replaces the null version, which becomes the latest one. */
+    /** Replaces the null version and makes it the latest. */
     StoredObject putNull(Changes changes, KeyPlace place, Entry object) throws IOException {
         Optional<StoredObject> former = latest(EntryLookup.in(changes, files), place);
         long nanos = nanosAfter(former, object);
@@ -117,14 +117,15 @@ final class ObjectVersions {
         return new StoredObject(place.key(), version);
     }
 
-    /** Replaces the null version by a delete marker, which becomes the latest version. */
+    /** Replaces the null version with a delete marker and makes that the latest version. */
     StoredObject putNullMarker(Changes changes, KeyPlace place, Entry marker) throws IOException {
         Optional<StoredObject> former = latest(EntryLookup.in(changes, files), place);
         long nanos = nanosAfter(former, marker);
         Entry version = version(marker, VersionId.NULL, nanos);
         demote(changes, place, former.filter(each -> !each.versionId().equals(VersionId.NULL)), nanos);
         VersionFolder folder = folder(EntryLookup.in(changes, files), place).orElseGet(() -> VersionFolder.create(marker.getAttributes()));
-        // The marker comes first in the log of changes: so who reads that knows that the null version was replaced, not deleted.
+        // Write the marker first, so that change log consumers can tell that the null version was replaced rather than
+        // deleted.
         putLatest(changes, place, folder, VersionFolder.NULL_MARKER, version);
         PlainObjects.delete(changes, place);
         return new StoredObject(place.key(), version);
@@ -135,7 +136,9 @@ final class ObjectVersions {
         changes.put(place.versions().child(name), version);
     }
 
-    /** The time of a new version: later than that of the one before, also if the clock was set back. */
+    /**
+     * Returns the timestamp for a new version, which is later than the previous one even if the clock went backward.
+     */
     private static long nanosAfter(Optional<StoredObject> former, Entry object) {
         long nanos = EpochNanos.of(object.getAttributes().getMtime(), object.getAttributes().getMtimeNs());
         return Math.max(nanos, former.map(each -> each.versionNanos() + 1).orElse(0L));
@@ -149,14 +152,14 @@ final class ObjectVersions {
         return version.build();
     }
 
-    /** Notes when a version stopped to be the latest one, for lifecycle rules. */
+    /** Records when a version became noncurrent, for lifecycle rules. */
     private static void demote(Changes changes, KeyPlace place, Optional<StoredObject> former, long nanos) throws IOException {
         if (former.isEmpty()) return;
         ByteString since = ByteString.copyFromUtf8(Long.toString(nanos));
         replace(changes, place, former.get(), former.get().entry().toBuilder().putExtended(VersionFolder.NONCURRENT_SINCE, since).build());
     }
 
-    /** Changes what listings show of a version, before the version itself is changed. */
+    /** Updates the listing summary of a version. Must be called before the version itself is changed. */
     void describe(Changes changes, KeyPlace place, StoredObject version, Entry changed) throws IOException {
         if (version.isPlain()) return;
         String name = path(place, version).name();
@@ -164,25 +167,25 @@ final class ObjectVersions {
         if (folder.isPresent()) changes.put(place.versions(), folder.get().withLatest(name, changed, version.bytes()).entry());
     }
 
-    /** Changes attributes of a version that listings do not show. */
+    /** Changes attributes of a version that do not appear in listings. */
     static void replace(Changes changes, KeyPlace place, StoredObject version, Entry changed) throws IOException {
         if (version.isPlain()) PlainObjects.put(changes, place, changed);
         else changes.put(path(place, version), changed);
     }
 
-    /** The path of the entry with a version. */
+    /** Returns the path of a version's entry. */
     static EntryPath path(KeyPlace place, StoredObject version) {
         return version.isPlain() ? place.object() : place.versions().child(VersionFolder.fileName(version.versionId()));
     }
 
-    /** Whether there is no other version than this delete marker. */
+    /** Returns whether a delete marker is the only version. */
     static boolean isOnlyVersion(EntryLookup entries, KeyPlace place, StoredObject marker) throws IOException {
         List<String> names = new ArrayList<>();
         entries.list(place.versions(), NameRange.ALL, entry -> names.add(entry.getName()) && names.size() < 2);
         return names.equals(List.of(VersionFolder.fileName(marker.versionId()))) && plain(entries, place).isEmpty();
     }
 
-    /** Deletes a version. If it was the latest, the next older one becomes the latest. */
+    /** Deletes a version. If it was the latest, the next newest takes its place. */
     void remove(Changes changes, KeyPlace place, StoredObject version) throws IOException {
         EntryLookup before = EntryLookup.in(changes, files);
         boolean wasLatest = latest(before, place).filter(each -> each.versionId().equals(version.versionId())).isPresent();

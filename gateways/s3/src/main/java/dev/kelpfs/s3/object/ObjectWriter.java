@@ -21,8 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Writes objects: first their content, then their entry, in one transaction with the check of conditions. Safe for all
- * threads.
+ * Writes objects: first the content, then the entry, in the same transaction that checks the conditions. Thread-safe.
  */
 public final class ObjectWriter {
     private final ObjectTree objects;
@@ -33,14 +32,18 @@ public final class ObjectWriter {
         this.clock = clock;
     }
 
-    /** Checks the existing object, in the transaction that replaces it. */
+    /** Checks the existing object inside the transaction that replaces it. */
     @FunctionalInterface
     public interface Check {
-        /** @throws S3Exception if it must not be replaced */
+        /**
+         * Checks the current object.
+         *
+         * @throws S3Exception if it must not be replaced
+         */
         void check(Optional<StoredObject> current);
     }
 
-    /** Provides the attributes of an object after its content was stored. */
+    /** Supplies an object's attributes once its content has been stored. */
     @FunctionalInterface
     public interface Attributes {
         Map<String, ByteString> get();
@@ -49,10 +52,10 @@ public final class ObjectWriter {
     /**
      * Stores a stream as an object.
      *
-     * @param mime its media type
-     * @param protection whether it is encrypted
+     * @param mime the media type
+     * @param encryption whether and how to encrypt the content
      * @param attributes called after the end of the stream
-     * @throws S3Exception if the object is refused, also by the stream; nothing is stored then
+     * @throws S3Exception if the object is rejected, including by the stream; nothing is stored in that case
      */
     public StoredObject write(
             ObjectAddress address, InputStream content, long expectedBytes, String mime, ContentEncryption protection,
@@ -84,7 +87,7 @@ public final class ObjectWriter {
                 .build();
     }
 
-    /** File attributes with this time of creation and modification. */
+    /** Returns file attributes with the given creation and modification time. */
     public static FuseAttributes.Builder times(Instant now) {
         return FuseAttributes.newBuilder()
                 .setMtime(now.getEpochSecond()).setMtimeNs(now.getNano()).setCrtime(now.getEpochSecond())
@@ -92,15 +95,16 @@ public final class ObjectWriter {
     }
 
     /**
-     * Replaces the attributes of an object that is not encrypted, and keeps its content.
+     * Replaces the attributes of an unencrypted object and keeps its content.
      *
-     * @param object as it was read
-     * @return empty if its content must be stored again, because it has changed since, or would be that of two versions
+     * @param object the object as previously read
+     * @return the updated object, or empty if the content must be stored again because it has changed since or would be
+     *     shared by two versions
      */
     Optional<StoredObject> keepContent(
             String bucket, StoredObject object, String mime, Map<String, ByteString> attributes, Check check) throws IOException {
         Entry old = object.entry();
-        // A hard link can share the data, and a remote storage or a time to live decides by itself when it is deleted.
+        // A hard link can share the data, and remote storage or a TTL controls its deletion independently.
         boolean isAlone = old.getHardLinkId().isEmpty() && !old.hasRemoteEntry() && old.getAttributes().getTtlSec() == 0;
         if (!isAlone) return Optional.empty();
         ObjectAddress address = new ObjectAddress(bucket, object.key());

@@ -8,16 +8,21 @@ import dev.kelpfs.s3.protocol.S3Error;
 import java.util.List;
 
 /**
- * One part of an object that was uploaded in parts, as {@code partNumber} asks for it. Any other object has one part, which is all of it.
+ * The part of a multipart object that {@code partNumber} selects. Any other object has a single part that covers all of
+ * it.
  *
- * @param count number of parts; 0 if the object was not uploaded in parts
- * @param start first byte in the object
- * @param end one after the last byte
+ * @param count the number of parts; 0 if the object is not multipart
+ * @param start the offset of the first byte in the object
+ * @param end the offset just past the last byte
  */
 record PartSelection(long count, long start, long end) {
     static final String PARAMETER = "partNumber";
 
-    /** @throws dev.kelpfs.s3.protocol.S3Exception InvalidPart if there is no such part */
+    /**
+     * Returns the part that a request selects.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidPart if it does not exist
+     */
     static PartSelection of(S3Call call, StoredObject object) {
         if (call.request().headers().contains("range")) {
             throw S3Error.INVALID_REQUEST.failure("Cannot specify both Range header and partNumber query parameter");
@@ -31,12 +36,12 @@ record PartSelection(long count, long start, long end) {
         throw S3Error.INVALID_PART.failure("The requested partnumber is not satisfiable: " + number);
     }
 
-    /** The value of the header {@code Range} for this part. */
+    /** Returns the {@code Range} header value for this part. */
     String range() {
         return "bytes=" + start + "-" + (end - 1);
     }
 
-    /** The response to HeadObject. */
+    /** Returns the HeadObject response for this part. */
     Response describe(StoredObject object, ResponseOptions options, boolean withChecksum) {
         Response response = Response.of(end > start ? 206 : 200).headLength(end - start);
         object.describe(response, options, withChecksum);

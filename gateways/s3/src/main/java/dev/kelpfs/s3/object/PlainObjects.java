@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Objects that are stored under their own path: all objects of a bucket without versioning, and the null versions of
- * others. Source: docs/protocol/s3.md, Objects on the filer.
+ * Objects stored directly at their own path: all objects in unversioned buckets, and the null versions in versioned
+ * ones. Source: docs/protocol/s3.md, Objects on the filer.
  */
 final class PlainObjects {
     private static final int FILE_MODE = 0660;
@@ -21,7 +21,11 @@ final class PlainObjects {
                 .map(entry -> new StoredObject(place.key(), entry));
     }
 
-    /** The object in an entry. @param marker whether its key ends with a slash */
+    /**
+     * Returns the object in an entry.
+     *
+     * @param marker whether its key ends with a slash
+     */
     static Optional<Entry> at(Entry entry, boolean marker) {
         if (!EntryMode.isDirectory(entry)) return marker ? Optional.empty() : Optional.of(entry);
         FolderEntry folder = FolderEntry.of(entry);
@@ -44,7 +48,7 @@ final class PlainObjects {
         Entry directory = Entry.newBuilder().setName(place.object().name()).setIsDirectory(true)
                 .setAttributes(object.getAttributes().toBuilder().setFileMode(EntryMode.DIRECTORY | FILE_MODE | EntryMode.SEARCHABLE))
                 .build();
-        // A file cannot be replaced by a directory, so it is deleted first; the new entry keeps its content.
+        // A directory cannot replace a file, so delete the file first; the new entry keeps its content.
         if (current.isPresent()) changes.deleteKeepingData(place.object());
         changes.put(place.object(), new FolderEntry(directory, current, Optional.of(object)).toEntry());
     }
@@ -53,7 +57,7 @@ final class PlainObjects {
         return object.toBuilder().setIsDirectory(false).setAttributes(object.getAttributes().toBuilder().setFileMode(FILE_MODE)).build();
     }
 
-    /** Deletes an object if it exists, but not the objects below it. */
+    /** Deletes an object if it exists, but not the objects under it. */
     static void delete(Changes changes, KeyPlace place) throws IOException {
         Optional<Entry> current = changes.find(place.object());
         if (current.isEmpty() || at(current.get(), place.isMarker()).isEmpty()) return;

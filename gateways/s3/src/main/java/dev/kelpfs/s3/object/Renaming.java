@@ -12,7 +12,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** RenameObject: gives an object another key of the same bucket in one step. No data is copied. Safe for all threads. */
+/**
+ * Handles RenameObject, which atomically moves an object to another key in the same bucket without copying data.
+ * Thread-safe.
+ */
 public final class Renaming {
     private static final String HEADER = "x-amz-rename-source";
 
@@ -43,7 +46,7 @@ public final class Renaming {
             StoredObject object = objects.find(changes, former).orElseThrow(S3Error.NO_SUCH_KEY::failure);
             Conditions.requireSource(call.request(), object, HEADER);
             Conditions.requireWritable(call.request(), objects.find(changes, call.address()));
-            // The new entry holds the data, so only the name is deleted.
+            // The new entry takes over the data, so delete only the old entry.
             changes.deleteKeepingData(from);
             objects.put(changes, call.address(), object.entry().toBuilder().clearName().build());
             return object;
@@ -53,8 +56,9 @@ public final class Renaming {
     }
 
     /**
-     * The key in the header: {@code key}, {@code /bucket/key} or {@code bucket/key}, percent-encoded. What exists is meant; plus
-     * signs are read as in the source of a copy.
+     * Returns the source key from the header, which is a percent-encoded {@code key}, {@code /bucket/key} or
+     * {@code bucket/key}. Ambiguity is resolved in favor of an existing object; plus signs are treated as in a copy
+     * source.
      */
     private String source(S3Call call) throws IOException {
         String sent = call.header(HEADER);
@@ -74,7 +78,10 @@ public final class Renaming {
         return keys.iterator().next();
     }
 
-    /** A program that names a directory wants the object in it, which this operation does not do. */
+    /**
+     * Rejects a directory as the target. The client would expect the object to move into it, which this operation does
+     * not do.
+     */
     private void requireNoDirectory(S3Call call) throws IOException {
         boolean isDirectory = call.key().endsWith("/")
                 || objects.files().find(objects.path(call.address())).filter(EntryMode::isDirectory).isPresent();

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.Set;
 
 /**
- * RestoreObject: makes an archived object readable. Here the data of all storage classes can always be read, so it has nothing to wait for,
- * and {@link #HEADER} says so to clients that look before they read.
+ * Handles RestoreObject, which makes an archived object readable. In Kelp, data in every storage class is always
+ * readable, so there is nothing to wait for; {@link #HEADER} reports that to clients that check before reading.
  */
 public final class Restoration {
     static final String HEADER = "x-amz-restore";

@@ -16,46 +16,46 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** An object, or one of its versions, and its entry in the filer. Immutable. */
+/** An object or one of its versions, together with its filer entry. Immutable. */
 public record StoredObject(String key, Entry entry) {
-    /** Response header with the id of a version. */
+    /** The response header that carries the version ID. */
     public static final String VERSION_HEADER = "x-amz-version-id";
 
-    /** A version from the directory of versions. Its name has the id. */
+    /** Wraps an entry from the versions directory, whose name contains the version ID. */
     static StoredObject ofVersion(String key, Entry file) {
         if (file.containsExtended(VersionFolder.VERSION_ID)) return new StoredObject(key, file);
         ByteString id = ByteString.copyFromUtf8(file.getName().substring(VersionFolder.fileName("").length()));
         return new StoredObject(key, file.toBuilder().putExtended(VersionFolder.VERSION_ID, id).build());
     }
 
-    /** The same object as the null version of a bucket with versioning. */
+    /** Returns this object as the null version in a versioned bucket. */
     StoredObject asNullVersion() {
         return new StoredObject(key, entry.toBuilder()
                 .putExtended(VersionFolder.VERSION_ID, ByteString.copyFromUtf8(VersionId.NULL)).build());
     }
 
-    /** The id of the version; empty if the bucket has no versions. */
+    /** Returns the version ID, or an empty string if the bucket is unversioned. */
     public String versionId() {
         return ObjectAttributes.text(entry.getExtendedMap(), VersionFolder.VERSION_ID);
     }
 
-    /** Whether this version says that the object was deleted. */
+    /** Returns whether this version is a delete marker. */
     public boolean isDeleteMarker() {
         return ObjectAttributes.text(entry.getExtendedMap(), VersionFolder.DELETE_MARKER).equals("true");
     }
 
-    /** Whether the entry is at the path of the object, not in the directory of its versions. */
+    /** Returns whether the entry is at the object's own path rather than in its versions directory. */
     boolean isPlain() {
         return !isDeleteMarker() && (versionId().isEmpty() || versionId().equals(VersionId.NULL));
     }
 
-    /** When the version was written, in nanoseconds since 1970. It decides about the order of versions. */
+    /** Returns when the version was written, in nanoseconds since the epoch. This determines the order of versions. */
     public long versionNanos() {
         return VersionId.nanos(versionId())
                 .orElse(EpochNanos.of(entry.getAttributes().getMtime(), entry.getAttributes().getMtimeNs()));
     }
 
-    /** The ETag without quotes. */
+    /** Returns the ETag without quotes. */
     public String etag() {
         String stored = ObjectAttributes.text(entry.getExtendedMap(), ObjectAttributes.ETAG);
         return stored.isEmpty() ? EntryContent.etag(entry).orElse("") : stored;
@@ -87,29 +87,32 @@ public record StoredObject(String key, Entry entry) {
         return stored.isEmpty() ? "STANDARD" : stored;
     }
 
-    /** Id of the owner's account; empty if unknown. */
+    /** Returns the owner's account ID, or an empty string if unknown. */
     public String owner() {
         return entry.getExtendedOrDefault(ObjectAttributes.OWNER, ByteString.EMPTY).toStringUtf8();
     }
 
-    /** When the next version was written; empty if it is not known. */
+    /** Returns when the next version was written, or empty if unknown. */
     public Optional<Instant> noncurrentSince() {
         String nanos = ObjectAttributes.text(entry.getExtendedMap(), VersionFolder.NONCURRENT_SINCE);
         if (!nanos.matches("[0-9]{1,18}|[1-8][0-9]{18}")) return Optional.empty();
         return Optional.of(Instant.EPOCH.plusNanos(Long.parseLong(nanos)));
     }
 
-    /** Sets the header with the id of the version, if the bucket has versions. */
+    /** Sets the version ID header if the bucket is versioned. */
     public Response describeVersion(Response response) {
         return versionId().isEmpty() ? response : response.header(VERSION_HEADER, versionId());
     }
 
-    /** The same for a version that was just written. As in S3, the id {@code null} is only told to readers. */
+    /**
+     * Like {@link #describeVersion}, but for a version that was just written. As in S3, the {@code null} ID is only
+     * reported on reads.
+     */
     public Response describeNew(Response response) {
         return versionId().equals(VersionId.NULL) ? response : describeVersion(response);
     }
 
-    /** Sets the headers of the user. As in S3, those that cannot stand in a response are counted. */
+    /** Sets the user metadata headers. As in S3, entries that are not valid in a response are only counted. */
     private void describeMetadata(Response response) {
         long missing = 0;
         for (String name : entry.getExtendedMap().keySet()) {

@@ -8,7 +8,7 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Map;
 
-/** Operations on the tags of objects. Safe for all threads. */
+/** Handlers for object tagging. Thread-safe. */
 public final class TagHandlers {
     private final ObjectTree objects;
 

@@ -13,7 +13,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 
-/** The attributes that a new object gets from a request: those of its headers, its owner, and its access control list. */
+/** Builds a new object's attributes from a request: its headers, owner and ACL. */
 public final class UploadAttributes {
     private final ObjectTree objects;
     private final AclRequests lists;
@@ -25,14 +25,18 @@ public final class UploadAttributes {
         this.clock = clock;
     }
 
-    /** @throws dev.kelpfs.s3.protocol.S3Exception if a header is invalid */
+    /**
+     * Returns all attributes for a new object.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception if a header is invalid
+     */
     public Map<String, ByteString> of(HttpHeaders headers, Identity caller, String bucket) throws IOException {
         Map<String, ByteString> attributes = ObjectAttributes.of(headers);
         putOwner(attributes, headers, caller, bucket);
         return attributes;
     }
 
-    /** Only the owner, the access control list and the object lock. */
+    /** Adds only the owner, ACL and Object Lock attributes. */
     void putOwner(Map<String, ByteString> attributes, HttpHeaders headers, Identity caller, String bucket) throws IOException {
         Entry settings = objects.requireBucket(bucket);
         AclRules rules = ObjectAttributes.rules(settings);

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Reads the versions of one object, newest first. Names of versions are in this order already, so that a page costs no
- * more than its versions. Only directories with plain times, which early releases of SeaweedFS wrote, are read as a
- * whole. The null version is not in the directory; it takes its place by its time.
+ * Reads the versions of one object, newest first. Version file names already sort in this order, so a page costs only
+ * as much as the versions on it. Only directories with non-reversed timestamps, written by early SeaweedFS releases,
+ * are read in full. The null version is not in the directory and is merged in by its timestamp.
  *
- * <p>For one thread.
+ * <p>Not thread-safe.
  */
 final class VersionSequence {
     private static final NameRange ALL = NameRange.startingWith(VersionFolder.fileName(""));
@@ -28,12 +28,16 @@ final class VersionSequence {
     private final KeyPlace place;
     private final VersionVisitor visitor;
     private final Optional<VersionFolder> folder;
-    /** The null version until it is visited. */
+    /** The null version, until it has been visited. */
     private Optional<StoredObject> withoutId;
     private long nanosWithoutId;
     private boolean isFirst;
 
-    /** @param object the null version, unless it is a delete marker */
+    /**
+     * Creates a sequence.
+     *
+     * @param object the null version, unless it is a delete marker
+     */
     VersionSequence(EntryLookup entries, KeyPlace place, Optional<Entry> object, Optional<Entry> versions, VersionVisitor visitor)
             throws IOException {
         this.entries = entries;
@@ -47,8 +51,8 @@ final class VersionSequence {
     /**
      * Visits the versions until the visitor returns false.
      *
-     * @param after id of the version after which to begin, which need not exist any more; empty for all
-     * @return false if the visitor returned false
+     * @param after the version ID to start after, which need not exist anymore; empty for all
+     * @return false if the visitor stopped the iteration
      */
     boolean visit(String after) throws IOException {
         isFirst = after.isEmpty();
@@ -59,10 +63,10 @@ final class VersionSequence {
     private boolean visitFromNull(String after) throws IOException {
         OptionalLong latest = VersionId.nanos(folder.map(VersionFolder::latestId).orElse(VersionId.NULL));
         nanosWithoutId = withoutId.map(StoredObject::versionNanos).orElse(Long.MAX_VALUE);
-        // SeaweedFS writes times of null versions in seconds, so the pointer to the latest version counts more.
+        // SeaweedFS stores null version times in whole seconds, so the latest-version pointer takes precedence.
         nanosWithoutId = latest.isEmpty() ? Long.MAX_VALUE : Math.min(nanosWithoutId, latest.getAsLong() - 1);
         if (after.isEmpty()) return visitFiles("", Long.MAX_VALUE);
-        // If the null version was deleted since the last page, its place is unknown, and all versions are visited.
+        // If the null version was deleted since the previous page, its position is unknown, so visit all versions.
         boolean isKnown = withoutId.isPresent() && nanosWithoutId < Long.MAX_VALUE;
         withoutId = Optional.empty();
         return isKnown ? visitFiles(VersionId.of(nanosWithoutId, -1, true), nanosWithoutId) : visitFiles("", Long.MAX_VALUE);
@@ -80,8 +84,8 @@ final class VersionSequence {
     /**
      * Visits the versions in the directory.
      *
-     * @param after only versions after this id
-     * @param before only versions that are not newer
+     * @param after visit only versions after this ID
+     * @param before visit only versions no newer than this time
      */
     private boolean visitFiles(String after, long before) throws IOException {
         if (folder.isEmpty()) return true;
@@ -107,7 +111,7 @@ final class VersionSequence {
         return true;
     }
 
-    /** Whether the names are in the order of versions, which the first one shows. */
+    /** Returns whether the file names are in version order, judging by the first one. */
     private boolean isOrdered() throws IOException {
         boolean[] isOrdered = {true};
         entries.list(place.versions(), ALL, entry -> {

@@ -1,8 +1,12 @@
 package dev.kelpfs.s3.object;
 
-/** Is given the versions of objects, newest first, until it returns false. */
+/** Receives object versions, newest first, until it returns false. */
 @FunctionalInterface
 public interface VersionVisitor {
-    /** @param version can be a delete marker */
+    /**
+     * Visits one version.
+     *
+     * @param version the version, which may be a delete marker
+     */
     boolean visit(StoredObject version, boolean isLatest);
 }

@@ -1,5 +1,5 @@
 /**
- * Reads, writes, copies and deletes objects, which are stored as entries of the filer. Start at
+ * Reads, writes, copies and deletes objects, which are stored as filer entries. Start at
  * {@link dev.kelpfs.s3.object.ObjectTree}.
  *
  * <p>Source: docs/protocol/s3.md, Objects on the filer.

@@ -5,11 +5,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The head of a response that may begin before its operation has ended, because that can take minutes. A handler allows it after
- * all checks that cost little time: what fails later has no status of its own any more, only an error document. Safe for all threads.
+ * The status and headers of a response that may be sent before its operation finishes, because that can take minutes. A
+ * handler allows this after all cheap checks, since a later failure can only be reported in an error document, not by
+ * status. Thread-safe.
  */
 public final class EarlyResponse {
-    /** For operations that never take long. */
+    /** An instance for operations that are never long-running. */
     public static final EarlyResponse NEVER = new EarlyResponse(false);
 
     private final boolean isPossible;
@@ -21,12 +22,12 @@ public final class EarlyResponse {
         this.isPossible = isPossible;
     }
 
-    /** For an operation that may take long. */
+    /** Returns an instance for an operation that may be long-running. */
     public static EarlyResponse possible() {
         return new EarlyResponse(true);
     }
 
-    /** Adds headers, unless the response has begun already. */
+    /** Adds headers, unless the response has already started. */
     public void describe(Consumer<Response> headers) {
         if (!isPossible) return;
         synchronized (this) {
@@ -34,7 +35,11 @@ public final class EarlyResponse {
         }
     }
 
-    /** Lets the response begin. @param headers adds those that are known already */
+    /**
+     * Allows the response to start.
+     *
+     * @param headers adds the headers known so far
+     */
     public void allow(Consumer<Response> headers) {
         if (!isPossible) return;
         synchronized (this) {
@@ -43,7 +48,7 @@ public final class EarlyResponse {
         }
     }
 
-    /** The head, to be sent now; empty as long as the response may not begin. */
+    /** Returns the status and headers to send now, or empty if the response may not start yet. */
     public synchronized Optional<Response> take() {
         isTaken = isAllowed;
         return isAllowed ? Optional.of(head) : Optional.empty();

@@ -13,16 +13,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds the operation of a request by its method, its target (service, bucket or object), and its subresource: a query
- * parameter such as {@code acl}. Requests with unknown or unsupported subresources are refused, and never treated as
- * requests for the whole bucket or object. Pure.
+ * Resolves a request's operation from its method, its target (service, bucket or object) and its subresource, a query
+ * parameter such as {@code acl}. Requests with unknown or unsupported subresources are rejected, never treated as
+ * requests for the bucket or object itself. Stateless.
  */
 public final class OperationTable {
     private static final String SERVICE = "service";
     private static final String BUCKET = "bucket";
     private static final String OBJECT = "object";
 
-    /** By method, target and subresource. */
+    /** Operations, keyed by method, target and subresource. */
     private static final Map<String, S3Operation> OPERATIONS = Map.ofEntries(
             entry("GET service ", S3Operation.LIST_BUCKETS),
             entry("PUT bucket ", S3Operation.CREATE_BUCKET),
@@ -101,7 +101,11 @@ public final class OperationTable {
 
     private OperationTable() {}
 
-    /** @throws dev.kelpfs.s3.protocol.S3Exception NotImplemented or MethodNotAllowed if there is no such operation */
+    /**
+     * Returns the operation for a request.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception NotImplemented or MethodNotAllowed if there is none
+     */
     public static S3Operation find(Request request, ObjectAddress address, QueryParameters parameters) {
         String target = address.hasKey() ? OBJECT : address.hasBucket() ? BUCKET : SERVICE;
         Set<String> subresources = Set.of();
@@ -118,9 +122,10 @@ public final class OperationTable {
     }
 
     /**
-     * A part whose upload was forgotten would replace the whole object.
+     * Rejects parameters that a write would ignore. For example, a part sent without its upload ID would overwrite the
+     * whole object.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception if a parameter has no effect on a write that makes an object
+     * @throws dev.kelpfs.s3.protocol.S3Exception if a parameter has no effect on a write that creates an object
      */
     private static void requireUseful(S3Operation operation, QueryParameters parameters) {
         boolean makesObject = switch (operation) {
@@ -136,7 +141,10 @@ public final class OperationTable {
         }
     }
 
-    /** Version 2 of the signature does not cover the parameter, so that somebody else could have added it. */
+    /**
+     * Resolves a request to listen for events. Signature Version 2 is rejected because it does not cover the parameter,
+     * which a third party could therefore add.
+     */
     private static S3Operation listening(S3Operation operation, Request request, QueryParameters parameters) {
         if (operation == S3Operation.LIST_BUCKETS) {
             throw S3Error.NOT_IMPLEMENTED.failure("listening to all buckets is not supported yet; specify a bucket");

@@ -8,39 +8,45 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** What the sender of one request may do. */
+/** The permissions of one request's caller. */
 @FunctionalInterface
 public interface Permissions {
-    /** Access control lists for the owners of the object and its bucket alone. Uploads to buckets of others often need the second. */
+    /**
+     * Canned ACLs that grant access only to the object and bucket owners. Cross-account uploads often need the second.
+     */
     Set<String> OF_OWNERS = Set.of("private", "bucket-owner-full-control");
 
-    /** The ownership of objects in a bucket that does not say another one. */
+    /** The default object ownership of a bucket. */
     String USUAL_OWNERSHIP = "ObjectWriter";
 
-    /** @param key empty for an operation on the bucket itself */
+    /**
+     * Returns whether an operation is allowed.
+     *
+     * @param key empty for an operation on the bucket itself
+     */
     boolean allow(S3Operation operation, String bucket, String key) throws IOException;
 
     /**
-     * Why something is not allowed, for people.
+     * A human-readable explanation of a denial.
      *
-     * @param whole for those who run the cluster
-     * @param forCaller without what the caller may not know
+     * @param full the complete explanation, for operators
+     * @param forCaller the explanation without details that the caller must not see
      */
     record Reasons(String whole, String forCaller) {
         static final Reasons UNKNOWN = new Reasons("", "");
     }
 
-    /** Explains a refusal of {@link #allow}; the parameters are the same. */
+    /** Explains why {@link #allow} returned false for the same arguments. */
     default Reasons explain(S3Operation operation, String bucket, String key) throws IOException {
         return Reasons.UNKNOWN;
     }
 
     /**
-     * Checks all permissions that a request needs. Some need several: whoever gives a new object tags by a header needs the same one as for
-     * giving tags to an existing object.
+     * Checks all permissions that a request needs. Some need several: for example, tagging a new object through a
+     * header requires the same permission as tagging an existing one.
      *
      * @param operation the permission for the request itself
-     * @param headers of the request, or the fields of a form that stand for them
+     * @param headers the request headers, or the equivalent form fields
      * @throws dev.kelpfs.s3.protocol.S3Exception AccessDenied
      */
     default void require(S3Operation operation, HttpHeaders headers, String bucket, String key) throws IOException {
@@ -56,7 +62,7 @@ public interface Permissions {
             }
             case CREATE_BUCKET -> {
                 if (headers.contains("x-amz-bucket-object-lock-enabled")) needed.add(S3Operation.SET_UP_OBJECT_LOCK);
-                // New buckets are so without the header, too.
+                // The default value needs no permission, since new buckets get it anyway.
                 if (!headers.get("x-amz-object-ownership", USUAL_OWNERSHIP).equals(USUAL_OWNERSHIP)) {
                     needed.add(S3Operation.SET_UP_OWNERSHIP);
                 }
@@ -71,7 +77,11 @@ public interface Permissions {
         }
     }
 
-    /** Whether headers have an access control list. @param harmless names of lists that let in nobody new */
+    /**
+     * Returns whether the headers specify an ACL.
+     *
+     * @param harmless canned ACLs that grant no additional access
+     */
     private static boolean grants(HttpHeaders headers, Set<String> harmless) {
         String canned = headers.get("x-amz-acl", "");
         return (!canned.isEmpty() && !harmless.contains(canned))

@@ -12,12 +12,12 @@ import java.io.IOException;
 /**
  * A parsed, authenticated and authorized request.
  *
- * @param caller identity of the sender
- * @param isAnonymous whether nobody signed the request, and no program on this machine may do everything without a key
- * @param permissions what the caller may do; that of this request itself was checked
- * @param payload encoding of the body, and how it is signed
- * @param body for operations that take a document
- * @param early lets the response begin while an operation takes long
+ * @param caller the caller's identity
+ * @param isAnonymous whether the request is unsigned and not from a local client with keyless full access
+ * @param permissions the caller's permissions; the one for this request has already been checked
+ * @param payload the body's encoding and signing mode
+ * @param body the body, for operations that take a document
+ * @param early allows the response to start during a long-running operation
  */
 public record S3Call(Request request, ObjectAddress address, QueryParameters parameters, Identity caller, boolean isAnonymous,
         Permissions permissions, Payload payload, RequestDocument body, EarlyResponse early) {
@@ -30,35 +30,39 @@ public record S3Call(Request request, ObjectAddress address, QueryParameters par
         return address.key();
     }
 
-    /** A parameter of the query; empty if it is absent. */
+    /** Returns a query parameter, or an empty string if it is absent. */
     public String parameter(String name) {
         return parameters.text(name);
     }
 
-    /** The id of the version that the request is about; empty for the latest. */
+    /** Returns the requested version ID, or an empty string for the latest. */
     public String version() {
         String version = parameter("versionId");
         if (!version.isEmpty() || !parameters.has("versionId")) return version;
         throw S3Error.INVALID_ARGUMENT.failure("Version id cannot be the empty string");
     }
 
-    /** Whether the sender wants to end retentions in governance mode early, and may do so for this key. */
+    /** Returns whether the caller asks to bypass governance-mode retention and is allowed to for this key. */
     public boolean bypassesRetention(String key) throws IOException {
         return header("x-amz-bypass-governance-retention").equalsIgnoreCase("true")
                 && permissions.allow(S3Operation.BYPASS_GOVERNANCE_RETENTION, bucket(), key);
     }
 
-    /** A header; empty if it is absent. */
+    /** Returns a header, or an empty string if it is absent. */
     public String header(String name) {
         return request.header(name).orElse("");
     }
 
-    /** The body as content of an object. */
+    /** Returns the body as object content. */
     public UploadBody upload() {
         return UploadBody.open(request, payload);
     }
 
-    /** The body as a document. @throws dev.kelpfs.s3.protocol.S3Exception EntityTooLarge */
+    /**
+     * Returns the body as a document.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception EntityTooLarge
+     */
     public byte[] document() throws IOException {
         return body.bytes();
     }

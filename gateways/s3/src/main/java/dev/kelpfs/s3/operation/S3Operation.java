@@ -70,7 +70,7 @@ public enum S3Operation {
     DELETE_BUCKET_OWNERSHIP(ActionKind.ADMIN, "PutBucketOwnershipControls"),
     PUT_BUCKET_ENCRYPTION(ActionKind.ADMIN, "PutEncryptionConfiguration"),
     GET_BUCKET_NOTIFICATION(ActionKind.READ, "GetBucketNotification"),
-    /** Of MinIO. */
+    /** A MinIO extension. */
     LISTEN_BUCKET_NOTIFICATION(ActionKind.READ, "ListenBucketNotification"),
     GET_BUCKET_LOGGING(ActionKind.READ, "GetBucketLogging"),
     PUT_BUCKET_NOTIFICATION(ActionKind.WRITE, "PutBucketNotification"),
@@ -89,7 +89,7 @@ public enum S3Operation {
     GET_OBJECT_LEGAL_HOLD(ActionKind.READ, "GetObjectLegalHold"),
     PUT_OBJECT_LEGAL_HOLD(ActionKind.WRITE, "PutObjectLegalHold"),
 
-    // Permissions for requests that name a version, in place of the permission for the operation.
+    // Permissions that replace the operation's own when the request specifies a version.
     GET_OBJECT_VERSION(GET_OBJECT),
     GET_OBJECT_VERSION_ATTRIBUTES(GET_OBJECT_ATTRIBUTES),
     DELETE_OBJECT_VERSION(DELETE_OBJECT),
@@ -98,15 +98,15 @@ public enum S3Operation {
     DELETE_OBJECT_VERSION_TAGGING(DELETE_OBJECT_TAGGING),
     GET_OBJECT_VERSION_ACL(GET_OBJECT_ACL),
     PUT_OBJECT_VERSION_ACL(PUT_OBJECT_ACL),
-    /** Permission to give a new object an access control list. */
+    /** Permission to set an ACL on a new object. */
     UPLOAD_ACL(ActionKind.WRITE_ACL, "PutObjectAcl"),
-    /** Permission to give a new object tags. */
+    /** Permission to set tags on a new object. */
     UPLOAD_TAGS(ActionKind.TAGGING, "PutObjectTagging"),
-    /** Permission to give a new bucket an access control list. */
+    /** Permission to set an ACL on a new bucket. */
     SET_UP_ACL(ActionKind.ADMIN, "PutBucketAcl"),
     SET_UP_OBJECT_LOCK(ActionKind.ADMIN, "PutBucketObjectLockConfiguration"),
     SET_UP_OWNERSHIP(ActionKind.ADMIN, "PutBucketOwnershipControls"),
-    /** Permission to delete a version, or shorten its retention, before the retention in governance mode ends. */
+    /** Permission to delete a version, or shorten its retention, before its governance-mode retention ends. */
     BYPASS_GOVERNANCE_RETENTION(ActionKind.BYPASS_GOVERNANCE, "BypassGovernanceRetention");
 
     private static final Map<S3Operation, S3Operation> OF_VERSIONS = Arrays.stream(values())
@@ -119,7 +119,7 @@ public enum S3Operation {
 
     private final String policyAction;
 
-    /** The operation whose permission this one replaces; null if it is an operation itself. */
+    /** The operation whose permission this one replaces, or null if this is not a version permission. */
     private final @Nullable S3Operation ofLatest;
 
     S3Operation(ActionKind action, String policyAction) {
@@ -134,33 +134,41 @@ public enum S3Operation {
         this.ofLatest = ofLatest;
     }
 
-    /** The permission that stands for an action of policies. @param policyAction in lower case, with the service */
+    /**
+     * Returns the identity action that corresponds to a policy action.
+     *
+     * @param policyAction the lowercase action, with its service prefix
+     */
     public static Optional<ActionKind> kindOf(String policyAction) {
         return Arrays.stream(values()).filter(each -> each.policyAction.equalsIgnoreCase(policyAction)).map(S3Operation::action)
                 .findFirst();
     }
 
-    /** Whether requests ask for it. The others are only permissions. */
+    /** Returns whether this is a request operation rather than only a permission. */
     public boolean isRequest() {
         return ofLatest == null && !ONLY_PERMISSIONS.contains(this);
     }
 
-    /** The operation of which this is the permission; the same for all others. */
+    /** Returns the operation that this version permission belongs to, or this for all other constants. */
     public S3Operation ofLatest() {
         return ofLatest == null ? this : ofLatest;
     }
 
-    /** The permission that the operation requires for a version. @param version its id; empty for the latest */
+    /**
+     * Returns the permission that this operation requires for a version.
+     *
+     * @param version the version ID; empty for the latest
+     */
     public S3Operation ofVersion(String version) {
         return version.isEmpty() ? this : OF_VERSIONS.getOrDefault(this, this);
     }
 
-    /** The required permission. */
+    /** Returns the required identity action. */
     public ActionKind action() {
         return action;
     }
 
-    /** The name of the action in policies. */
+    /** Returns the action name used in policies. */
     public String policyAction() {
         return policyAction;
     }

@@ -7,20 +7,27 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Refuses headers for features that are not supported yet. Ignoring them would make clients believe that
- * they took effect.
+ * Rejects headers for features that are not supported yet. Ignoring them would let clients believe that they took
+ * effect.
  */
 public final class UnsupportedHeaders {
     private static final String RANGE = "content-range";
     private static final List<String> HEADERS = List.of("x-amz-write-offset-bytes", "x-amz-mfa", RANGE);
 
     private static final String COPY = "x-amz-copy-source";
-    /** Headers of copies. Without a source, an empty object would be stored. Begun uploads may have them: s3cmd copies large objects so. */
+    /**
+     * Copy headers; without a source, they would store an empty object. They are allowed when initiating a multipart
+     * upload, which is how s3cmd copies large objects.
+     */
     private static final List<String> OF_COPIES = List.of("x-amz-copy-", "x-amz-metadata-directive", "x-amz-tagging-directive");
 
     private UnsupportedHeaders() {}
 
-    /** @throws dev.kelpfs.s3.protocol.S3Exception NotImplemented, or InvalidArgument for parts of a copy without its source */
+    /**
+     * Rejects a request that has unsupported headers.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception NotImplemented, or InvalidArgument for copy headers without a source
+     */
     public static void refuse(Request request) {
         if (request.isRead()) return;
         boolean storesNothing = request.method().equals(HttpMethod.PUT) && request.contentLength() == 0;
@@ -36,7 +43,10 @@ public final class UnsupportedHeaders {
         }
     }
 
-    /** Web pages name the range of what they send, also of a part, which has a number, and of a whole object. */
+    /**
+     * Returns whether {@code Content-Range} can safely be ignored. Browser uploaders send it even for a numbered part
+     * or a whole object.
+     */
     private static boolean losesNothing(Request request) {
         long bytes = request.contentLength();
         String whole = "bytes 0-" + (bytes - 1) + "/" + bytes;

@@ -8,12 +8,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds the host that a client used, also behind proxies, and the bucket in its name. Headers that no trusted proxy has sent were removed
- * before. Immutable.
+ * Determines the host that a client addressed, even behind proxies, and the bucket in a virtual-hosted-style name.
+ * Forwarding headers from untrusted senders have already been stripped. Immutable.
  *
- * <p>Source: docs/protocol/s3.md, Host names of buckets.
+ * <p>Source: docs/protocol/s3.md, Virtual-hosted-style URLs.
  *
- * @param domains for {@code s3.example.com}, the host {@code pictures.s3.example.com} is the bucket {@code pictures}
+ * @param domains the base domains; with {@code s3.example.com}, the host {@code pictures.s3.example.com} addresses the
+ *     bucket {@code pictures}
  */
 public record BucketHosts(List<String> domains) {
     public static final BucketHosts NONE = new BucketHosts(List.of());
@@ -25,12 +26,20 @@ public record BucketHosts(List<String> domains) {
         domains = domains.stream().map(domain -> domain.toLowerCase(Locale.ROOT)).toList();
     }
 
-    /** @param list comma separated; may be empty */
+    /**
+     * Parses a list of domains.
+     *
+     * @param list comma-separated domains; may be empty
+     */
     public static BucketHosts of(String list) {
         return new BucketHosts(Arrays.stream(list.split(",")).map(String::strip).filter(domain -> !domain.isEmpty()).toList());
     }
 
-    /** The target of a request. @throws S3Exception if the key is invalid */
+    /**
+     * Returns a request's target.
+     *
+     * @throws S3Exception if the key is invalid
+     */
     public ObjectAddress target(Request request) {
         requireText(request);
         if (domains.isEmpty()) return ObjectAddress.of(request.path());
@@ -39,14 +48,17 @@ public record BucketHosts(List<String> domains) {
         return ObjectAddress.of("/" + bucket.get() + (request.path().startsWith("/") ? "" : "/") + request.path());
     }
 
-    /** All bytes that are no UTF-8 are decoded to the same character, so that different keys would become one. */
+    /**
+     * Rejects paths that are not valid UTF-8. All invalid bytes decode to the same character, so distinct keys would
+     * collide.
+     */
     private static void requireText(Request request) {
         if (request.path().indexOf(UNKNOWN) < 0) return;
         long sent = ENCODED_UNKNOWN.matcher(request.rawPath()).results().count();
         if (request.path().chars().filter(each -> each == UNKNOWN).count() != sent) throw S3Error.INVALID_URI.failure();
     }
 
-    /** The bucket in a host name; empty for the domain itself and for others. */
+    /** Returns the bucket in a host name, or empty for a base domain itself and for unrelated hosts. */
     public Optional<String> bucket(String host) {
         if (domains.isEmpty()) return Optional.empty();
         String name = withoutPort(host).toLowerCase(Locale.ROOT);
@@ -55,12 +67,12 @@ public record BucketHosts(List<String> domains) {
                 .map(domain -> name.substring(0, name.length() - domain.length() - 1));
     }
 
-    /** The first value of a proxy's header. */
+    /** Returns the first value of a forwarding header. */
     public static Optional<String> forwarded(Request request, String header) {
         return request.header(header).map(text -> text.split(",", 2)[0].strip()).filter(text -> !text.isEmpty());
     }
 
-    /** The begin of the path that a proxy has removed, without slashes at its end; empty for none. */
+    /** Returns the path prefix that a proxy stripped, without trailing slashes, or an empty string if there is none. */
     public static String forwardedPrefix(Request request) {
         String prefix = forwarded(request, "x-forwarded-prefix").orElse("");
         int end = prefix.length();
@@ -69,10 +81,10 @@ public record BucketHosts(List<String> domains) {
     }
 
     /**
-     * A URL at the address that the client used.
+     * Builds a URL on the endpoint that the client used.
      *
-     * @param isSecure whether the request came over TLS
-     * @param path not encoded; the bucket is in it, or in the name of the host, as in the path of the request
+     * @param isSecure whether the request arrived over TLS
+     * @param path the unencoded path; as in the request, the bucket is either in the path or in the host name
      */
     public static String url(Request request, boolean isSecure, String path) {
         String host = forwarded(request, "x-forwarded-host").or(() -> request.header("host")).orElse("");
@@ -80,12 +92,12 @@ public record BucketHosts(List<String> domains) {
         return (isSecure ? "https://" : "http://") + host + prefix + UriEncoding.encode(path, true);
     }
 
-    /** The address of the client, also behind proxies. */
+    /** Returns the client's address, even behind proxies. */
     public static String client(Request request) {
         return forwarded(request, "x-forwarded-for").orElseGet(() -> request.remoteAddress().getAddress().getHostAddress());
     }
 
-    /** The bucket in the name of the host that a request is for; empty if there is none. */
+    /** Returns the bucket in a request's host name, or empty if there is none. */
     public Optional<String> bucket(Request request) {
         if (domains.isEmpty()) return Optional.empty();
         return forwarded(request, "x-forwarded-host").or(() -> request.header("host")).flatMap(this::bucket);

@@ -5,7 +5,10 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** The token by which a client asks for the next page of a listing: the last name of this page in base64, for URLs. */
+/**
+ * The token with which a client requests the next page of a listing: the last name on the current page, in URL-safe
+ * Base64.
+ */
 public final class ContinuationToken {
     private ContinuationToken() {}
 
@@ -14,9 +17,10 @@ public final class ContinuationToken {
     }
 
     /**
-     * The last name of the page before.
+     * Returns the last name of the previous page.
      *
-     * @throws S3Exception InvalidArgument if this is no token. A listing that went on anywhere would be taken for complete.
+     * @throws S3Exception InvalidArgument if the token is malformed; resuming at an arbitrary point would make the
+     *     listing look complete
      */
     public static String lastName(String token) {
         try {

@@ -9,16 +9,19 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The elements of the documents that clients send. Unknown elements are refused, because an ignored filter would make a rule hold for all
- * objects. Pure.
+ * The allowed elements of request documents. Unknown elements are rejected, because ignoring a filter, for example,
+ * would make a rule apply to all objects. Stateless.
  *
- * <p>Source: the requests in https://docs.aws.amazon.com/AmazonS3/latest/API/API_Operations_Amazon_Simple_Storage_Service.html.
+ * <p>Source: the requests in
+ * https://docs.aws.amazon.com/AmazonS3/latest/API/API_Operations_Amazon_Simple_Storage_Service.html.
  */
 final class KnownElements {
     private static final String FILTER_RULES = "FilterRule*";
     private static final String FILTER_RULE = "Name Value";
 
-    /** By path from the root: the names of the children. Those with a star may be there several times, all others once. */
+    /**
+     * Allowed child names, by path from the root. Those marked with an asterisk may repeat; all others may appear once.
+     */
     private static final Map<String, String> CHILDREN = Map.ofEntries(
             entry("AccessControlPolicy", "Owner AccessControlList"),
             entry("AccessControlPolicy/Owner", "ID DisplayName"),
@@ -75,7 +78,11 @@ final class KnownElements {
 
     private KnownElements() {}
 
-    /** @throws S3Exception MalformedXML if a document that is listed here has an element that is not, or one too often */
+    /**
+     * Validates a document if its type is listed here.
+     *
+     * @throws S3Exception MalformedXML if it has an unknown or duplicate element
+     */
     static void require(XmlElement root) {
         if (CHILDREN.containsKey(root.name())) require(root, root.name());
     }

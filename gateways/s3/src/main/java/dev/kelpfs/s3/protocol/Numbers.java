@@ -2,14 +2,14 @@ package dev.kelpfs.s3.protocol;
 
 import java.util.Optional;
 
-/** Parses numbers in parameters. */
+/** Parses numeric parameters. */
 public final class Numbers {
     private Numbers() {}
 
     /**
      * Parses a parameter that limits the number of items in a response.
      *
-     * @param defaultValue default and maximum
+     * @param defaultValue the default, which is also the maximum
      * @throws S3Exception InvalidArgument if it is negative, above 2147483647 or not a number
      */
     public static int limit(QueryParameters parameters, String name, int defaultValue) {
@@ -22,13 +22,17 @@ public final class Numbers {
                 .with("ArgumentName", name).with("ArgumentValue", number);
     }
 
-    /** @throws S3Exception InvalidArgument if it is smaller or not a number */
+    /**
+     * Parses a number with a lower bound.
+     *
+     * @throws S3Exception InvalidArgument if it is below the bound or not a number
+     */
     public static long atLeast(long least, String name, String text) {
         try {
             long number = Long.parseLong(text);
             if (number >= least) return number;
         } catch (NumberFormatException noNumber) {
-            // Refused below.
+            // Rejected below.
         }
         throw S3Error.INVALID_ARGUMENT.failure("Argument " + name + " must be an integer of at least " + least + ", got " + text)
                 .with("ArgumentName", name).with("ArgumentValue", text);

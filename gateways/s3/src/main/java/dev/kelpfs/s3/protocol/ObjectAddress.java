@@ -3,17 +3,21 @@ package dev.kelpfs.s3.protocol;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The target of a request: the service, a bucket, or an object.
+ * The target of a request: the service, a bucket or an object.
  *
- * @param bucket empty for requests to the whole service
- * @param key empty for requests to a bucket; has no leading slash and no double slashes
+ * @param bucket empty for service-level requests
+ * @param key empty for bucket-level requests; has no leading or repeated slashes
  */
 public record ObjectAddress(String bucket, String key) {
     private static final int MAX_KEY_BYTES = 1024;
     private static final int MAX_NAME_BYTES = 255;
     private static final int MOST_BYTES_PER_CHAR = 3;
 
-    /** Parses {@code /bucket/key}. @throws S3Exception if the key is invalid */
+    /**
+     * Parses {@code /bucket/key}.
+     *
+     * @throws S3Exception if the key is invalid
+     */
     public static ObjectAddress of(String path) {
         int start = path.startsWith("/") ? 1 : 0;
         int slash = path.indexOf('/', start);
@@ -22,8 +26,8 @@ public record ObjectAddress(String bucket, String key) {
     }
 
     /**
-     * Normalizes a key. The filer has no empty names, so leading slashes are removed, and several slashes in a row
-     * become one.
+     * Normalizes a key. The filer does not allow empty names, so leading slashes are removed and repeated slashes are
+     * collapsed.
      *
      * @throws S3Exception if the key is invalid
      */
@@ -59,7 +63,11 @@ public record ObjectAddress(String bucket, String key) {
         return S3Error.INVALID_REQUEST.failure("a key must not contain a NUL character or a . or .. segment: " + key);
     }
 
-    /** Another object in the same bucket. @param other as it is stored */
+    /**
+     * Returns the address of another object in the same bucket.
+     *
+     * @param other the normalized key
+     */
     public ObjectAddress with(String other) {
         return new ObjectAddress(bucket, other);
     }

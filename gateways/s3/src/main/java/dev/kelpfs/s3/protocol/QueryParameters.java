@@ -11,12 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The parameters of a query, decoded once. A semicolon is not a separator, unlike in the queries of other servers. Immutable. */
+/** Query parameters, decoded once. Unlike in some other servers, a semicolon is not a separator. Immutable. */
 public final class QueryParameters {
     private static final QueryParameters NONE = new QueryParameters(Map.of());
-    /** Up to this number of names, comparing all of them with each other is faster than building a set. */
+    /** Up to this many names, pairwise comparison is faster than building a set. */
     private static final int FEW = 12;
-    /** All its values take effect, and no policy can ask about them: the events to which a client listens. */
+    /**
+     * The one parameter that may repeat: the events that a client listens to. All of its values take effect, and
+     * policies cannot reference them.
+     */
     private static final String LIST = "events";
 
     private final Map<String, List<String>> values;
@@ -25,7 +28,11 @@ public final class QueryParameters {
         this.values = values;
     }
 
-    /** @throws S3Exception InvalidArgument for an invalid escape */
+    /**
+     * Parses a raw query string.
+     *
+     * @throws S3Exception InvalidArgument for an invalid escape
+     */
     public static QueryParameters parse(String rawQuery) {
         if (rawQuery.isEmpty()) return NONE;
         Map<String, List<String>> values = new LinkedHashMap<>();
@@ -54,7 +61,7 @@ public final class QueryParameters {
     }
 
     /**
-     * Refuses parameters that are there twice: a policy could be asked about one value, and the other one take effect.
+     * Rejects duplicate parameters, since a policy could be checked against one value while the other takes effect.
      *
      * @throws S3Exception InvalidArgument
      */
@@ -62,7 +69,7 @@ public final class QueryParameters {
         if (values.size() <= FEW && !mayRepeat()) return;
         Set<String> seen = new HashSet<>();
         values.forEach((name, given) -> {
-            // Those of a signature and those that stand for headers differ by their capital letters only.
+            // Signature parameters and header parameters differ only in case.
             boolean isFirst = seen.add(name.startsWith("x-amz-") ? name : name.toLowerCase(Locale.ROOT));
             if (isFirst && (given.size() == 1 || name.equals(LIST))) return;
             throw S3Error.INVALID_ARGUMENT.failure("duplicate parameter " + name)
@@ -87,18 +94,18 @@ public final class QueryParameters {
         return values.containsKey(name);
     }
 
-    /** The first value; empty if there is none. */
+    /** Returns a parameter's first value, if any. */
     public Optional<String> first(String name) {
         List<String> found = values.get(name);
         return found == null ? Optional.empty() : Optional.of(found.get(0));
     }
 
-    /** The first value, or an empty string. */
+    /** Returns a parameter's first value, or an empty string. */
     public String text(String name) {
         return first(name).orElse("");
     }
 
-    /** All values of a parameter. */
+    /** Returns all values of a parameter. */
     public List<String> all(String name) {
         return List.copyOf(values.getOrDefault(name, List.of()));
     }

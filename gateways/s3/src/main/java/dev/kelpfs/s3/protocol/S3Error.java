@@ -1,6 +1,6 @@
 package dev.kelpfs.s3.protocol;
 
-/** The error codes of S3, with their HTTP statuses. Source: docs/protocol/s3.md, Errors. */
+/** S3 error codes and their HTTP statuses. Source: docs/protocol/s3.md, Errors. */
 public enum S3Error {
     ACCESS_DENIED("AccessDenied", 403, "Access Denied"),
     ACL_NOT_SUPPORTED("AccessControlListNotSupported", 400, "The bucket does not allow ACLs"),
@@ -102,7 +102,7 @@ public enum S3Error {
         return status;
     }
 
-    /** The default message. */
+    /** Returns the default message. */
     public String message() {
         return message;
     }
@@ -112,7 +112,11 @@ public enum S3Error {
         return new S3Exception(this, message);
     }
 
-    /** @param message what was expected, what was received, what to do */
+    /**
+     * Creates an exception with a custom message.
+     *
+     * @param message the expected value, the actual value and the remedy
+     */
     public S3Exception failure(String message) {
         return new S3Exception(this, message);
     }

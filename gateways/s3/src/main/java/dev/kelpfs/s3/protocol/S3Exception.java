@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Refuses a request with an error code of S3. */
+/** Thrown to reject a request with an S3 error code. */
 public final class S3Exception extends HttpException {
     private static final long serialVersionUID = 1L;
 
@@ -24,18 +24,18 @@ public final class S3Exception extends HttpException {
         return this;
     }
 
-    /** Adds an element to the document of the error. Programs read them, so their names are those of AWS. */
+    /** Adds an element to the error document. Clients parse these, so the names must match AWS's. */
     public S3Exception with(String element, Object value) {
         details.put(element, value.toString());
         return this;
     }
 
-    /** The elements that only this error has, in their order. */
+    /** Returns the error-specific elements, in order. */
     public Map<String, String> details() {
         return Collections.unmodifiableMap(details);
     }
 
-    /** Additional headers of the response. */
+    /** Returns the additional response headers. */
     public Map<String, String> headers() {
         return Map.copyOf(headers);
     }

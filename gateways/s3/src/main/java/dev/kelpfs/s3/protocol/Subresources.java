@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Knows which parameters select an operation, such as {@code acl}. The choice of the operation and the check of the signature both use this
- * list, so that no unsigned parameter can select an operation. Pure.
+ * Identifies the query parameters that select an operation, such as {@code acl}. Operation routing and signature
+ * verification share this list, so an unsigned parameter can never select an operation. Stateless.
  */
 public final class Subresources {
     /** Ordinary parameters, in lower case; all others are subresources. */
@@ -17,24 +17,24 @@ public final class Subresources {
             "upload-id-marker", "version-id-marker", "max-uploads", "max-parts", "part-number-marker", "max-buckets", "bucket-region",
             "awsaccesskeyid", "signature", "expires");
     private static final List<String> DETAIL_STARTS = List.of("x-amz-", "response-");
-    /** In lower case: headers of an upload that a presigned URL has in its query, besides those of {@code x-amz-}. */
+    /** Lowercase upload headers that a presigned URL can carry in its query, in addition to {@code x-amz-} headers. */
     private static final Set<String> HEADERS = Set.of(
             "cache-control", "content-disposition", "content-encoding", "content-language", "content-md5", "content-type");
 
     private Subresources() {}
 
-    /** Whether a parameter of this request selects an operation, or would do so if there were one. */
+    /** Returns whether a request parameter selects an operation, whether or not that operation exists. */
     public static boolean isOne(String name, Request request, QueryParameters parameters) {
-        // Of a presigned URL. There are six in each.
+        // Fast path: every presigned URL has six of these.
         if (name.startsWith("X-Amz-")) return false;
         String lower = name.toLowerCase(Locale.ROOT);
         if (DETAILS.contains(lower) || DETAIL_STARTS.stream().anyMatch(lower::startsWith)) return false;
-        // Reads may have unknown parameters with a value, because subresources have none.
+        // Reads may carry unknown parameters that have a value, because subresources have none.
         boolean isHarmless = request.isRead() && !parameters.text(name).isEmpty() && !lower.equals("uploadid");
         return !isHarmless && !isHeader(name, parameters);
     }
 
-    /** Whether a parameter stands for an ordinary header of an upload, which is so in presigned URLs only. */
+    /** Returns whether a parameter represents an ordinary upload header, which is only the case in presigned URLs. */
     public static boolean isHeader(String name, QueryParameters parameters) {
         return HEADERS.contains(name.toLowerCase(Locale.ROOT)) && isPresigned(parameters);
     }

@@ -4,14 +4,19 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Tags of buckets and objects, and their XML document {@code Tagging}. Pure. */
+/** Bucket and object tags, and their {@code Tagging} XML document. Stateless. */
 public final class TagSet {
     private static final int MAX_KEY_CHARACTERS = 128;
     private static final int MAX_VALUE_CHARACTERS = 256;
 
     private TagSet() {}
 
-    /** @param most tags allowed @throws S3Exception InvalidTag, MalformedXML */
+    /**
+     * Parses a {@code Tagging} document.
+     *
+     * @param maxTags the maximum number of tags
+     * @throws S3Exception InvalidTag or MalformedXML
+     */
     public static Map<String, String> parse(byte[] document, int most) {
         Map<String, String> tags = new LinkedHashMap<>();
         XmlElement set = XmlElement.parse(document, "Tagging").child("TagSet").orElseThrow(S3Error.MALFORMED_XML::failure);
@@ -23,7 +28,11 @@ public final class TagSet {
         return tag.child(name).map(XmlElement::exactText).orElse("");
     }
 
-    /** Adds a tag after checking it. @throws S3Exception InvalidTag */
+    /**
+     * Validates and adds a tag.
+     *
+     * @throws S3Exception InvalidTag
+     */
     public static void add(Map<String, String> tags, String key, String value, int most) {
         if (key.isEmpty() || key.length() > MAX_KEY_CHARACTERS || value.length() > MAX_VALUE_CHARACTERS) {
             throw S3Error.INVALID_TAG.failure("a tag key must be 1 to 128 characters and its value at most 256");

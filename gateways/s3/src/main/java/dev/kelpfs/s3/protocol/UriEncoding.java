@@ -2,7 +2,7 @@ package dev.kelpfs.s3.protocol;
 
 import java.nio.charset.StandardCharsets;
 
-/** The percent encoding of signatures and listings. */
+/** The percent-encoding used in signatures and listings. */
 public final class UriEncoding {
     private static final char[] HEX = "0123456789ABCDEF".toCharArray();
 
@@ -20,7 +20,7 @@ public final class UriEncoding {
         return out.toString();
     }
 
-    /** Whether a character stands for itself. */
+    /** Returns whether a character is unreserved and needs no encoding. */
     public static boolean isPlain(char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '.' || c == '_' || c == '~';
     }

@@ -12,12 +12,15 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * An XML element from a request, with its children. Namespaces and attributes are ignored, except the type of a
- * grantee. Documents with a DTD or own entities are refused.
+ * An XML element from a request, with its children. Namespaces and attributes are ignored, except for a grantee's type.
+ * Documents with a DTD or custom entities are rejected.
  */
 public final class XmlElement {
     private static final int DEEPEST = 16;
-    /** For ten thousand parts with all that can be said about them. Each element takes far more memory than its few bytes. */
+    /**
+     * Enough for 10,000 fully described parts. Bounded because an element takes far more memory than its few input
+     * bytes.
+     */
     private static final int MOST_ELEMENTS = 100_000;
     private static final String SCHEMA_INSTANCE = "http://www.w3.org/2001/XMLSchema-instance";
     private static final XMLInputFactory FACTORY = factory();
@@ -42,8 +45,8 @@ public final class XmlElement {
     /**
      * Parses a document.
      *
-     * @param root required name of the root element
-     * @throws S3Exception MalformedXML, also for an element that nobody would read
+     * @param root the required name of the root element
+     * @throws S3Exception MalformedXML, including for an element that would be ignored
      */
     public static XmlElement parse(byte[] document, String root) {
         try {
@@ -90,17 +93,17 @@ public final class XmlElement {
         return name;
     }
 
-    /** The attribute {@code xsi:type}; empty if it is missing. */
+    /** Returns the {@code xsi:type} attribute, or an empty string if it is missing. */
     public String type() {
         return type;
     }
 
-    /** The text directly inside this element, trimmed. */
+    /** Returns the trimmed text directly inside this element. */
     public String text() {
         return text.toString().strip();
     }
 
-    /** The untrimmed text; for keys, which may start or end with a space. */
+    /** Returns the untrimmed text, for keys, which may start or end with a space. */
     public String exactText() {
         return text.toString();
     }
@@ -113,12 +116,12 @@ public final class XmlElement {
         return children.stream().filter(child -> child.name.equals(wanted)).toList();
     }
 
-    /** The first child of that name. */
+    /** Returns the first child with the given name. */
     public Optional<XmlElement> child(String wanted) {
         return children.stream().filter(child -> child.name.equals(wanted)).findFirst();
     }
 
-    /** The text of the first child of that name; empty if there is none. */
+    /** Returns the text of the first child with the given name, or an empty string if there is none. */
     public String text(String wanted) {
         return child(wanted).map(XmlElement::text).orElse("");
     }

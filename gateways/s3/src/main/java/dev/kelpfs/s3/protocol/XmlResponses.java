@@ -6,10 +6,10 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.util.Locale;
 
-/** Creates responses with XML documents. */
+/** Creates XML responses. */
 public final class XmlResponses {
     private static final int MILLIS_DIGITS = 3;
-    /** Takes half the time of a pattern, and each object of a listing has one. */
+    /** Twice as fast as a pattern-based formatter, which matters because every object in a listing has a timestamp. */
     private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder().appendInstant(MILLIS_DIGITS).toFormatter(Locale.ROOT);
 
     private XmlResponses() {}
@@ -22,7 +22,7 @@ public final class XmlResponses {
         return Response.of(status).header("Content-Type", "application/xml").body(document.end());
     }
 
-    /** Formats a time for XML documents: with milliseconds, in UTC. */
+    /** Formats a timestamp for XML documents, in UTC with millisecond precision. */
     public static String time(Instant time) {
         return TIME.format(time);
     }

@@ -3,9 +3,9 @@ package dev.kelpfs.s3.protocol;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Writes an XML document. Element names are not checked; texts are escaped. For one thread. */
+/** Writes an XML document. Element names are not validated; text is escaped. Not thread-safe. */
 public final class XmlWriter {
-    /** How each document begins. */
+    /** The XML declaration that starts every document. */
     public static final String DECLARATION = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
 
     private static final String NAMESPACE = "http://s3.amazonaws.com/doc/2006-03-01/";
@@ -15,7 +15,7 @@ public final class XmlWriter {
 
     private XmlWriter() {}
 
-    /** A document in the namespace of S3. */
+    /** Starts a document in the S3 namespace. */
     public static XmlWriter document(String root) {
         XmlWriter xml = new XmlWriter();
         xml.out.append('<').append(root).append(" xmlns=\"").append(NAMESPACE).append("\">");
@@ -23,7 +23,7 @@ public final class XmlWriter {
         return xml;
     }
 
-    /** A document without a namespace, for errors. */
+    /** Starts a document without a namespace, for errors. */
     public static XmlWriter plain(String root) {
         return new XmlWriter().open(root);
     }
@@ -34,7 +34,11 @@ public final class XmlWriter {
         return this;
     }
 
-    /** @param attributes as they stand in the tag; not escaped */
+    /**
+     * Opens an element with attributes.
+     *
+     * @param attributes the attributes exactly as they appear in the tag; not escaped
+     */
     public XmlWriter open(String name, String attributes) {
         out.append('<').append(name).append(' ').append(attributes).append('>');
         open.push(name);
@@ -46,7 +50,7 @@ public final class XmlWriter {
         return this;
     }
 
-    /** Writes an element with text. */
+    /** Writes a text element. */
     public XmlWriter text(String name, String value) {
         out.append('<').append(name).append('>');
         escape(value);
@@ -54,7 +58,7 @@ public final class XmlWriter {
         return this;
     }
 
-    /** Writes text into the element that is open. */
+    /** Writes text into the currently open element. */
     public XmlWriter content(String value) {
         escape(value);
         return this;
@@ -68,7 +72,7 @@ public final class XmlWriter {
         return text(name, Boolean.toString(value));
     }
 
-    /** The document, with all elements closed. */
+    /** Closes all open elements and returns the document. */
     public String end() {
         while (!open.isEmpty()) close();
         return out.toString();
@@ -87,7 +91,8 @@ public final class XmlWriter {
                 case '<' -> out.append("&lt;");
                 case '>' -> out.append("&gt;");
                 case '"' -> out.append("&quot;");
-                // Keys may contain control characters. XML 1.0 does not allow them, but clients accept these references.
+                // Keys may contain control characters. XML 1.0 does not allow them, but clients accept these
+                // references.
                 default -> out.append("&#x").append(Integer.toHexString(c)).append(';');
             }
         }

@@ -1,5 +1,5 @@
 /**
- * Basic types of the S3 protocol: error codes, XML, addresses and parameters. Pure.
+ * Basic S3 protocol types: error codes, XML, addresses and parameters. Free of side effects.
  *
  * <p>Source: docs/protocol/s3.md, Requests.
  */

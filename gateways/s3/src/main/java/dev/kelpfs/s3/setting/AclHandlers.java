@@ -15,7 +15,7 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The access control lists of buckets and objects. Safe for all threads. */
+/** Handlers for bucket and object ACLs. Thread-safe. */
 public final class AclHandlers {
     private final BucketSettings settings;
     private final ObjectTree objects;

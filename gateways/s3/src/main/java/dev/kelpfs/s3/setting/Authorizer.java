@@ -40,10 +40,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authorizes requests. In this order: the policies of the bucket and of the caller, where a denial of one takes precedence; the
- * actions of the caller's identity; what the caller owns; the access control list of the bucket or object. Safe for all threads.
+ * Authorizes requests by checking, in order: the bucket's and the caller's policies, where a Deny in either takes
+ * precedence; the actions of the caller's identity; ownership; and the bucket or object ACL. Thread-safe.
  *
- * <p>Source: docs/protocol/s3.md, Who may do what.
+ * <p>Source: docs/protocol/s3.md, Authorization.
  */
 public final class Authorizer {
     private static final Logger LOG = LoggerFactory.getLogger(Authorizer.class);
@@ -58,12 +58,14 @@ public final class Authorizer {
     private final InstantSource clock;
     private final Predicate<Request> isSecure;
     private final Supplier<Identities> identities;
-    /** Parsed policies by their text. */
+    /** Cache of parsed policies, keyed by their text. */
     private final Map<ByteString, Policy> policies = new ConcurrentHashMap<>();
 
     /**
-     * @param isSecure whether a request came over TLS
-     * @param identities called for each request of an owner
+     * Creates an authorizer.
+     *
+     * @param isSecure tests whether a request arrived over TLS
+     * @param identities supplies the current identities; called for every request by an owner
      */
     public Authorizer(ObjectTree objects, InstantSource clock, Predicate<Request> isSecure, Supplier<Identities> identities) {
         this.identities = identities;
@@ -72,17 +74,26 @@ public final class Authorizer {
         this.clock = clock;
     }
 
-    /** Whether a request came over TLS. */
+    /** Returns whether a request arrived over TLS. */
     public boolean isSecure(Request request) {
         return isSecure.test(request);
     }
 
-    /** @param isAnonymous whether the request has no signature */
+    /**
+     * Returns the caller's permissions for a request.
+     *
+     * @param isAnonymous whether the request is unsigned
+     */
     public Permissions of(Request request, QueryParameters parameters, RequestDocument body, Identity caller, boolean isAnonymous) {
         return of(request, request.headers(), parameters, body, caller, isAnonymous);
     }
 
-    /** The same for an upload form. @param headers the fields that stand for headers; policies ask for them in place of the real ones */
+    /**
+     * Returns the caller's permissions for a form upload.
+     *
+     * @param headers the form fields that represent headers; policies are evaluated against these instead of the real
+     *     ones
+     */
     public Permissions of(Request request, HttpHeaders headers, QueryParameters parameters, RequestDocument body, Identity caller,
             boolean isAnonymous) {
         Permissions decisions = (operation, bucket, key) -> {
@@ -104,7 +115,7 @@ public final class Authorizer {
             boolean hasPolicies = !policy.isEmpty() || !caller.policies().isEmpty() || !caller.principal().limits().isEmpty();
             if (!isRescue(operation, caller) && hasPolicies) {
                 String resource = "arn:aws:s3:::" + (bucket.isEmpty() ? "*" : bucket) + (key.isEmpty() ? "" : "/" + key);
-                // Those of the caller are about it, whatever its names are.
+                // Identity policies apply to the caller regardless of its names, so only a bucket policy needs them.
                 List<String> principals = policy.isEmpty() ? List.of() : identities.get().principals(caller, isAnonymous);
                 PolicyRequest asked = new PolicyRequest(principals, operation.policyAction(), resource, keys::values);
                 boolean isOwners = isAboutPolicy(operation) && !isAnonymous && entry.isPresent()
@@ -114,7 +125,8 @@ public final class Authorizer {
                 ofCaller = caller.decide(asked);
                 if (ofBucket == Decision.DENY || ofCaller == Decision.DENY) return false;
                 if (!caller.isWithinLimits(asked)) {
-                    // What a bucket grants to the session itself, and not to its role or user, is beyond the policy of the session.
+                    // A bucket policy grant to the session itself, rather than to its role or user, is not limited by
+                    // the session policy.
                     PolicyRequest bySession = asked.by(caller.principal().ownNames());
                     return ofBucket == Decision.ALLOW && !isForeign && !caller.principal().isUser()
                             && decide(policy, entry.orElseThrow(), caller, isAnonymous, bySession) == Decision.ALLOW;
@@ -127,14 +139,16 @@ public final class Authorizer {
                         || isOwners(operation.ofLatest(), entry.orElseThrow(), key, version, caller, keys)
                         || isGranted(operation.ofLatest(), entry.get(), key, version, caller, false));
             }
-            // What an operator lets strangers do is not about the buckets of such accounts, either.
+            // Permissions that an operator grants to anonymous callers do not extend to the buckets of separate
+            // accounts either.
             if (ofBucket == Decision.ALLOW || (ofCaller == Decision.ALLOW && !isOfOthers)) return true;
-            // In such an account everybody but the root user has what policies allow, and nothing else.
+            // In a separate account, everyone except the root user has only what policies allow.
             if (caller.account().isSeparate()) return false;
             if (!isOfOthers && caller.isAllowed(operation.action(), bucket, where)) return true;
-            // Everybody with a key may see its own buckets, unless a policy denies it.
+            // Any authenticated caller may list its own buckets, unless a policy denies it.
             if (operation == S3Operation.LIST_BUCKETS) return !isAnonymous;
-            // Who may make a bucket, which was asked before, will own it and may set it up at once.
+            // A caller that may create the bucket, as checked earlier, will own it and may configure it in the same
+            // request.
             boolean isSetUp = operation != S3Operation.CREATE_BUCKET && OF_NEW_BUCKETS.contains(operation);
             if (entry.isEmpty()) return isSetUp && !isAnonymous && isWhole(bucket, caller, keys);
             return (!isAnonymous && isOwners(operation.ofLatest(), entry.get(), key, version, caller, keys))
@@ -163,7 +177,7 @@ public final class Authorizer {
         };
     }
 
-    /** The version that an operation is about; empty for the latest. */
+    /** Returns the version that an operation targets, or an empty string for the latest. */
     private static String version(Request request, QueryParameters parameters, S3Operation operation) {
         String named = isSource(request, operation) ? CopySource.version(request).orElse("") : parameters.text("versionId");
         return operation.ofLatest() == operation ? "" : named;
@@ -179,10 +193,11 @@ public final class Authorizer {
     }
 
     /**
-     * Whether the caller may do this as the owner of the bucket or object. That holds for identities that stand for a whole account: those
-     * that may create buckets, and those without any rights of their own. Others, such as one that may only write, get nothing by it.
+     * Returns whether the caller may perform an operation as the owner of the bucket or object. This applies only to
+     * identities that represent a whole account: those that may create buckets, and those with no explicit permissions.
+     * Others, such as a write-only identity, gain nothing from ownership.
      *
-     * @param keys of this request, because a policy may allow the creation under conditions
+     * @param keys the request's condition keys, because a policy may allow bucket creation conditionally
      */
     private boolean isOwners(
             S3Operation operation, Entry bucket, String key, String version, Identity caller, RequestKeys keys) throws IOException {
@@ -206,7 +221,10 @@ public final class Authorizer {
         return identities.get().isWholeAccount(caller) && (hasNoRights || caller.decide(creation) == Decision.ALLOW);
     }
 
-    /** Whether an upload gives rights to the owner of the bucket alone, as buckets often demand of others. */
+    /**
+     * Returns whether an upload grants access only to the bucket owner, as buckets often require of cross-account
+     * uploads.
+     */
     private static boolean isForOwner(HttpHeaders headers, Entry bucket) {
         String owner = "id=" + ObjectAttributes.owner(bucket);
         return !headers.contains("x-amz-acl") && headers.entries().stream()
@@ -214,7 +232,10 @@ public final class Authorizer {
                 .allMatch(header -> header.getValue().replace("\"", "").equals(owner));
     }
 
-    /** An administrator can always change a policy, and so can the owner; otherwise one that denies everything could never be removed. */
+    /**
+     * Returns whether an administrator is managing a bucket policy. Administrators and the owner can always do so;
+     * otherwise a deny-all policy could never be removed.
+     */
     private static boolean isRescue(S3Operation operation, Identity caller) {
         return caller.isAdministrator() && isAboutPolicy(operation);
     }
@@ -226,14 +247,19 @@ public final class Authorizer {
         };
     }
 
-    /** A client may name the expected owner of a bucket, so that it does not store data in a bucket of somebody else. */
+    /**
+     * Checks the expected bucket owner, which a client may specify to avoid storing data in another account's bucket.
+     */
     private static boolean isExpectedOwner(Request request, S3Operation operation, Entry bucket) {
         String header = isSource(request, operation) ? "x-amz-source-expected-bucket-owner" : "x-amz-expected-bucket-owner";
         String expected = request.header(header).orElse("");
         return expected.isEmpty() || expected.equals(ObjectAttributes.owner(bucket));
     }
 
-    /** Whether this is about the object that the request copies. Other requests may have the header too, but it means nothing there. */
+    /**
+     * Returns whether the operation applies to the source of a copy. Other requests may carry the header too, but it is
+     * meaningless there.
+     */
     private static boolean isSource(Request request, S3Operation operation) {
         boolean isRead = operation.ofLatest() == S3Operation.GET_OBJECT || operation.ofLatest() == S3Operation.GET_OBJECT_TAGGING;
         return isRead && request.method().equals(HttpMethod.PUT)
@@ -281,12 +307,12 @@ public final class Authorizer {
         };
         if (ofObject.isEmpty()) return false;
         Optional<StoredObject> object = objects.find(new ObjectAddress(bucket.getName(), key), version);
-        // Who may list a bucket may also know that it does not have an object.
+        // A caller that may list the bucket may also learn that an object does not exist.
         if (object.isEmpty()) return isGranted(S3Operation.LIST_OBJECTS, bucket, "", "", caller, isAnonymous);
         return rules.effective(ObjectAttributes.acl(object.get().entry())).allows(ofObject.get(), caller.account(), isAnonymous);
     }
 
-    /** The tags of the object that a request is about, or those in the request. */
+    /** Supplies the tags of the target object, or those in the request. */
     @FunctionalInterface
     interface TagSource {
         Map<String, String> get() throws IOException;

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Reads and changes the settings that are kept with the entry of a bucket. Safe for all threads. */
+/** Reads and modifies the settings stored in a bucket's entry. Thread-safe. */
 public final class BucketSettings {
     private final ObjectTree objects;
 
@@ -18,12 +18,16 @@ public final class BucketSettings {
         this.objects = objects;
     }
 
-    /** The entry of a bucket. @throws dev.kelpfs.s3.protocol.S3Exception NoSuchBucket */
+    /**
+     * Returns a bucket's entry.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception NoSuchBucket
+     */
     public Entry bucket(String bucket) throws IOException {
         return objects.requireBucket(bucket);
     }
 
-    /** Tags and CORS rules: the content of the entry. */
+    /** Returns the tags and CORS rules, which are stored as the entry's content. */
     static BucketMetadata metadata(Entry bucket) {
         try {
             return BucketMetadata.parseFrom(bucket.getContent());
@@ -32,7 +36,7 @@ public final class BucketSettings {
         }
     }
 
-    /** Changes the entry of a bucket in one step. */
+    /** Modifies a bucket's entry atomically. */
     public void change(String bucket, Consumer<Entry.Builder> change) throws IOException {
         objects.requireBucket(bucket);
         EntryPath path = objects.bucket(bucket);

@@ -9,7 +9,7 @@ import dev.kelpfs.wire.s3.BucketMetadata;
 import java.io.IOException;
 import java.util.Map;
 
-/** The tags of buckets. Safe for all threads. */
+/** Handlers for bucket tagging. Thread-safe. */
 public final class BucketTagHandlers {
     private static final int MOST_TAGS = 50;
 

@@ -15,15 +15,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads and changes the CORS rules of buckets, and applies them. Safe for all threads. */
+/** Gets, sets and applies the CORS rules of buckets. Thread-safe. */
 public final class CorsHandlers {
     private static final List<String> METHODS = List.of("GET", "HEAD", "PUT", "POST", "DELETE");
 
     private final BucketSettings settings;
-    /** For buckets without rules. */
+    /** The rules for buckets that have none. */
     private final CORSConfiguration byDefault;
 
-    /** @param allowedOrigins sites whose pages may use buckets without rules */
+    /**
+     * Creates the handlers.
+     *
+     * @param allowedOrigins origins allowed to access buckets that have no CORS rules
+     */
     public CorsHandlers(BucketSettings settings, List<String> allowedOrigins) {
         this.settings = settings;
         this.byDefault = allowedOrigins.isEmpty() ? CORSConfiguration.getDefaultInstance()
@@ -48,7 +52,7 @@ public final class CorsHandlers {
         return Response.of(204);
     }
 
-    /** Answers the preflight request of a browser. */
+    /** Handles a browser's preflight request. */
     public Response preflight(Request request, String bucket) throws IOException {
         String origin = request.header("origin").orElse("");
         String method = request.header("access-control-request-method").orElse("");
@@ -66,11 +70,11 @@ public final class CorsHandlers {
         return response;
     }
 
-    /** The CORS headers of a response; none if the page may not read it. */
+    /** Returns the CORS headers for a response, or none if the origin may not read it. */
     public Map<String, String> headers(Request request, String bucket) throws IOException {
         String origin = request.header("origin").orElse("");
         if (origin.isEmpty() || bucket.isEmpty()) return Map.of();
-        // A client that is no browser may name the method that it will use next, as before a request with a body.
+        // A non-browser client may declare the method it will use next, as in a preflight request.
         String method = request.header("access-control-request-method").orElse(request.method().name());
         return CorsRules.find(rules(bucket), origin, method, List.of())
                 .map(rule -> describe(rule, origin)).orElse(Map.of());

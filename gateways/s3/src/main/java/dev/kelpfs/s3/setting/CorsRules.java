@@ -12,14 +12,18 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** The CORS rules of a bucket: the web origins that may use it. Pure. */
+/** A bucket's CORS rules, which define the web origins that may access it. Stateless. */
 final class CorsRules {
     private static final int MOST_RULES = 100;
     private static final Set<String> METHODS = Set.of("GET", "PUT", "POST", "DELETE", "HEAD");
 
     private CorsRules() {}
 
-    /** @throws dev.kelpfs.s3.protocol.S3Exception if a rule is wrong */
+    /**
+     * Parses a {@code CORSConfiguration} document.
+     *
+     * @throws dev.kelpfs.s3.protocol.S3Exception if a rule is invalid
+     */
     static CORSConfiguration parse(byte[] document) {
         List<XmlElement> rules = XmlElement.parse(document, "CORSConfiguration").children("CORSRule");
         if (rules.isEmpty() || rules.size() > MOST_RULES) {
@@ -77,7 +81,11 @@ final class CorsRules {
         return xml;
     }
 
-    /** The first rule for an origin, a method and all headers. @param headers names that a page wants to send */
+    /**
+     * Returns the first rule that allows an origin, a method and all of the headers.
+     *
+     * @param headers the names of the headers that the page intends to send
+     */
     static Optional<CORSRule> find(CORSConfiguration configuration, String origin, String method, List<String> headers) {
         return configuration.getCorsRulesList().stream()
                 .filter(rule -> rule.getAllowedOriginsList().stream().anyMatch(pattern -> Wildcards.matches(pattern, origin)))

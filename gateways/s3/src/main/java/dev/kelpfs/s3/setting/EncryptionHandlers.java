@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** The default encryption of buckets. Safe for all threads. */
+/** Handlers for a bucket's default encryption. Thread-safe. */
 public final class EncryptionHandlers {
     private static final String ROOT = "ServerSideEncryptionConfiguration";
     private static final String DEFAULT = "ApplyServerSideEncryptionByDefault";
@@ -69,7 +69,7 @@ public final class EncryptionHandlers {
         return Response.of(200);
     }
 
-    /** Objects that are stored already stay encrypted. */
+    /** Removes the default encryption. Existing objects stay encrypted. */
     private Response delete(S3Call call) throws IOException {
         settings.changeMetadata(call.bucket(), BucketMetadata.Builder::clearEncryption);
         return Response.of(204);

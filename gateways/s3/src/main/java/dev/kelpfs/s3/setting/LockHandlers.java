@@ -19,7 +19,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** Object lock: the setting of buckets, and retentions and legal holds of versions. Safe for all threads. */
+/** Handlers for Object Lock: the bucket configuration, and the retention and legal hold of versions. Thread-safe. */
 public final class LockHandlers {
     private final BucketSettings settings;
     private final ObjectTree objects;
@@ -31,14 +31,14 @@ public final class LockHandlers {
         this.clock = clock;
     }
 
-    /** GetObjectLockConfiguration. */
+    /** Handles GetObjectLockConfiguration. */
     public Response ofBucket(S3Call call) throws IOException {
         Entry bucket = settings.bucket(call.bucket());
         if (!bucket.containsExtended(Versioning.LOCK_ATTRIBUTE)) throw S3Error.NO_OBJECT_LOCK_CONFIGURATION.failure();
         return XmlResponses.of(DefaultRetention.document(DefaultRetention.of(bucket)));
     }
 
-    /** PutObjectLockConfiguration. Object lock cannot be disabled again. */
+    /** Handles PutObjectLockConfiguration. Object Lock cannot be disabled once enabled. */
     public Response putOfBucket(S3Call call) throws IOException {
         settings.bucket(call.bucket());
         Optional<DefaultRetention> wanted = DefaultRetention.parse(call.document());
@@ -53,14 +53,14 @@ public final class LockHandlers {
         return Response.of(200);
     }
 
-    /** GetObjectRetention. */
+    /** Handles GetObjectRetention. */
     public Response retention(S3Call call) throws IOException {
         StoredObject version = version(call);
         return version.describeVersion(XmlResponses.of(
                 ObjectLock.of(version.entry()).retention().orElseThrow(S3Error.NO_SUCH_OBJECT_LOCK::failure).document()));
     }
 
-    /** PutObjectRetention. */
+    /** Handles PutObjectRetention. */
     public Response putRetention(S3Call call) throws IOException {
         LockHeaders.requireLock(settings.bucket(call.bucket()));
         Optional<Retention> wanted = Retention.parse(call.document(), clock.instant());
@@ -72,14 +72,14 @@ public final class LockHandlers {
         }).describeVersion(Response.of(200));
     }
 
-    /** GetObjectLegalHold. */
+    /** Handles GetObjectLegalHold. */
     public Response hold(S3Call call) throws IOException {
         StoredObject version = version(call);
         boolean isOn = ObjectLock.of(version.entry()).hold().orElseThrow(S3Error.NO_SUCH_OBJECT_LOCK::failure);
         return version.describeVersion(XmlResponses.of(XmlWriter.document("LegalHold").text("Status", isOn ? "ON" : "OFF")));
     }
 
-    /** PutObjectLegalHold. */
+    /** Handles PutObjectLegalHold. */
     public Response putHold(S3Call call) throws IOException {
         LockHeaders.requireLock(settings.bucket(call.bucket()));
         String status = XmlElement.parse(call.document(), "LegalHold").text("Status");

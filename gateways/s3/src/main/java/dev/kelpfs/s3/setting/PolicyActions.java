@@ -7,7 +7,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The actions that a bucket policy can name, also those that this gateway does not have. ListenBucketNotification is of MinIO.
+ * The actions that a bucket policy may reference, including those that this gateway does not support.
+ * ListenBucketNotification is a MinIO extension.
  *
  * <p>Source: https://docs.aws.amazon.com/service-authorization/latest/reference/list_amazons3.html.
  */

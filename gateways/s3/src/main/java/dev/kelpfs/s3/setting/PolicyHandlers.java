@@ -14,9 +14,9 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** The policies of buckets. Safe for all threads. */
+/** Handlers for bucket policies. Thread-safe. */
 public final class PolicyHandlers {
-    /** The extended attribute with the policy, as the client sent it. */
+    /** The extended attribute that holds the policy exactly as the client sent it. */
     public static final String ATTRIBUTE = "s3-bucket-policy";
 
     private static final int MOST_BYTES = 20 << 10;
@@ -38,8 +38,8 @@ public final class PolicyHandlers {
     }
 
     /**
-     * Whether the access control list or the policy of the bucket allows something to everybody. As in S3, a bucket without a policy is
-     * answered {@code NoSuchBucketPolicy}, unless its list does.
+     * Reports whether the bucket's ACL or policy allows public access. As in S3, a bucket without a policy returns
+     * {@code NoSuchBucketPolicy} unless its ACL is public.
      */
     public Response status(S3Call call) throws IOException {
         Entry bucket = settings.bucket(call.bucket());

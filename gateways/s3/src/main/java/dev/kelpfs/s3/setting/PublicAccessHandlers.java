@@ -14,7 +14,10 @@ import dev.kelpfs.s3.protocol.XmlWriter;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 
-/** The settings of buckets that limit their access control lists and policies. Safe for all threads. */
+/**
+ * Handlers for the bucket settings that restrict ACLs and policies: Block Public Access and Object Ownership.
+ * Thread-safe.
+ */
 public final class PublicAccessHandlers {
     private final BucketSettings settings;
 

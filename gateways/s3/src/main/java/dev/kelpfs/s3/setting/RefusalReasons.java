@@ -8,22 +8,22 @@ import dev.kelpfs.identity.policy.PolicyRequest;
 import dev.kelpfs.s3.operation.Permissions.Reasons;
 import java.util.Optional;
 
-/** Says in words why a request is refused, after {@link Authorizer} has done so. Pure. */
+/** Explains in words why {@link Authorizer} denied a request. Stateless. */
 final class RefusalReasons {
     private RefusalReasons() {}
 
     /**
-     * The end of a sentence about what somebody is not authorized to do.
+     * Returns the clause that completes an "is not authorized to perform" message.
      *
-     * @param ofBucket the policy of the bucket; empty if it has none
-     * @param knowsPolicy whether the caller may read it
-     * @param isForeign whether both the caller and the bucket have to allow it
+     * @param bucketPolicy the bucket's policy; empty if it has none
+     * @param canReadPolicy whether the caller may read that policy
+     * @param isForeign whether this is cross-account access, which both the caller and the bucket must allow
      */
     static Reasons of(Identity caller, PolicyRequest asked, Optional<Policy> ofBucket, boolean knowsPolicy, boolean isForeign) {
         Optional<Reason> own = caller.explain(asked).filter(reason -> reason.decision() == Decision.DENY);
         if (own.isPresent()) {
             String whole = " with an explicit deny: " + own.get();
-            // Users may read their own policies, but those of a role can be another account's.
+            // Users may read their own policies, but a role's can belong to another account.
             return new Reasons(whole, caller.principal().isUser() ? whole : " with an explicit deny in one of the session's policies");
         }
         Optional<Reason> denial = ofBucket.flatMap(policy -> policy.named("the bucket").explain(asked))

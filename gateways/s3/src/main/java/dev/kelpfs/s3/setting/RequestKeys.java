@@ -28,20 +28,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The condition keys of policies, with their values for one request. Source: docs/protocol/s3.md, Policies. */
+/** Policy condition keys and their values for one request. Source: docs/protocol/s3.md, Policies. */
 final class RequestKeys {
     private static final String EXISTING_TAG = "s3:existingobjecttag/";
     private static final DateTimeFormatter SIGNED = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT);
     private static final String REQUEST_TAG = "s3:requestobjecttag/";
-    /** Of the object, or of its bucket. */
+    /** A tag on the object or on its bucket. */
     private static final String RESOURCE_TAG = "s3:resourcetag/";
 
-    /** Keys of {@code s3:} that requests can have. */
+    /** The {@code s3:} keys that a request can have. */
     private static final Set<String> KNOWN = Set.of("s3:authtype", "s3:signatureversion", "s3:signatureage", "s3:prefix", "s3:delimiter",
             "s3:max-keys", "s3:versionid", "s3:requestobjecttagkeys", "s3:if-match", "s3:if-none-match", "s3:objectcreationoperation",
             "s3:object-lock-mode", "s3:object-lock-retain-until-date", "s3:object-lock-legal-hold",
             "s3:object-lock-remaining-retention-days");
-    /** No request has these, because there are no access points here. */
+    /** Access point keys, which no request has because access points are not supported. */
     private static final Set<String> OF_ACCESS_POINTS = Set.of(
             "s3:dataaccesspointarn", "s3:dataaccesspointaccount", "s3:accesspointnetworkorigin", "s3:accessgrantsinstancearn");
 
@@ -56,16 +56,27 @@ final class RequestKeys {
     private final TagSource bucketTags;
     private final TagSource newTags;
 
-    /** What came. @param headers of the request, or the fields of its form that stand for them */
+    /**
+     * The received request.
+     *
+     * @param headers the request headers, or the equivalent form fields
+     */
     record Sent(Request request, HttpHeaders headers, QueryParameters parameters, RequestDocument body) {}
 
-    /** Who sent it. @param isAnonymous whether nobody signed it; the identity then only says what strangers may do */
+    /**
+     * The caller.
+     *
+     * @param isAnonymous whether the request is unsigned, in which case the identity only defines the anonymous
+     *     permissions
+     */
     record Caller(Identity identity, boolean isAnonymous) {}
 
     /**
-     * @param tags of the object
-     * @param bucketTags of its bucket
-     * @param newTags in the body of the request; those of its headers count too
+     * Creates the keys for a request.
+     *
+     * @param tags the object's tags
+     * @param bucketTags the bucket's tags
+     * @param newTags the tags in the request body; those in the headers are added
      */
     RequestKeys(
             Sent sent, Caller caller, Instant now, boolean isSecure, TagSource tags, TagSource bucketTags,
@@ -82,7 +93,12 @@ final class RequestKeys {
         this.newTags = newTags;
     }
 
-    /** @param key in lower case @return none if the request does not have it */
+    /**
+     * Returns the values of a condition key.
+     *
+     * @param key the lowercase key
+     * @return the values, or an empty list if the request lacks the key
+     */
     List<String> values(String key) {
         Optional<List<String>> ofCaller = CallerKeys.of(caller.identity, caller.isAnonymous, key);
         if (ofCaller.isPresent()) return ofCaller.get();
@@ -109,7 +125,12 @@ final class RequestKeys {
         };
     }
 
-    /** @throws IllegalArgumentException if no request will ever have this key, so that a condition on it says nothing */
+    /**
+     * Validates a condition key.
+     *
+     * @throws IllegalArgumentException if no request can ever have this key, which would make a condition on it
+     *     meaningless
+     */
     static void requireKnown(String key) {
         boolean isKnown = key.startsWith("aws:") || KNOWN.contains(key) || OF_ACCESS_POINTS.contains(key)
                 || Stream.of("s3:x-amz-", "sts:", EXISTING_TAG, REQUEST_TAG, RESOURCE_TAG).anyMatch(key::startsWith);
@@ -137,7 +158,11 @@ final class RequestKeys {
                 || headers.contains("x-amz-algorithm");
     }
 
-    /** How a request protects an object, in its document or its headers. @param subresource of requests with the document */
+    /**
+     * Returns an Object Lock value from the request's document or headers.
+     *
+     * @param subresource the subresource of requests that carry the document
+     */
     private List<String> protection(String key, String subresource, String root, String element) {
         if (!parameters.has(subresource)) return header("x-amz-" + key.substring(3));
         try {
@@ -148,7 +173,7 @@ final class RequestKeys {
         }
     }
 
-    /** A day that has begun counts. */
+    /** Returns the remaining retention in days, rounded up. */
     private List<String> remainingDays() {
         try {
             List<String> until = protection("s3:object-lock-retain-until-date", "retention", "Retention", "RetainUntilDate");
@@ -160,7 +185,7 @@ final class RequestKeys {
         }
     }
 
-    /** Milliseconds since a URL was signed by version 4. */
+    /** Returns the age of a Signature Version 4 presigned URL in milliseconds. */
     private List<String> age() {
         if (caller.isAnonymous) return List.of();
         try {
@@ -188,7 +213,7 @@ final class RequestKeys {
     }
 
     private Map<String, String> requestTags() {
-        // A copy has the tags of its source, unless it replaces them.
+        // A copy inherits the tags of its source, unless it replaces them.
         boolean hasOwn = !headers.contains("x-amz-copy-source") || headers.get("x-amz-tagging-directive", "").equals("REPLACE");
         QueryParameters tags = QueryParameters.parse(hasOwn ? headers.get("x-amz-tagging", "") : "");
         Map<String, String> all = new LinkedHashMap<>(read(newTags));

@@ -9,7 +9,7 @@ import dev.kelpfs.s3.protocol.XmlResponses;
 import dev.kelpfs.s3.protocol.XmlWriter;
 import java.io.IOException;
 
-/** Default responses for settings that cannot be changed yet, as many tools read all settings. Safe for all threads. */
+/** Default responses for settings that cannot be changed yet, because many tools read all settings. Thread-safe. */
 public final class UnchangedSettings {
     private final BucketSettings settings;
 
@@ -17,7 +17,11 @@ public final class UnchangedSettings {
         this.settings = settings;
     }
 
-    /** @param root of a document without settings */
+    /**
+     * Returns a handler that responds with an empty document.
+     *
+     * @param root the document's root element
+     */
     public S3Handler empty(String root) {
         return call -> {
             settings.bucket(call.bucket());
@@ -25,7 +29,11 @@ public final class UnchangedSettings {
         };
     }
 
-    /** @param missing the error for a setting that was never made */
+    /**
+     * Returns a handler that reports a setting as absent.
+     *
+     * @param missing the error for a setting that was never configured
+     */
     public S3Handler missing(S3Error missing) {
         return call -> {
             settings.bucket(call.bucket());
@@ -33,7 +41,11 @@ public final class UnchangedSettings {
         };
     }
 
-    /** A setting of which a bucket can have many, each with an id, but has none. @param root of the list */
+    /**
+     * Returns a handler for a setting that a bucket can have several of, by ID, but has none.
+     *
+     * @param root the root element of the list
+     */
     public S3Handler noneOfMany(String root) {
         return call -> {
             settings.bucket(call.bucket());
@@ -42,7 +54,7 @@ public final class UnchangedSettings {
         };
     }
 
-    /** Deleting a setting that was never made changes nothing. */
+    /** Deletes a setting that was never configured, which is a no-op. */
     public Response delete(S3Call call) throws IOException {
         settings.bucket(call.bucket());
         return Response.of(204);

@@ -10,7 +10,7 @@ import dev.kelpfs.s3.protocol.XmlWriter;
 import dev.kelpfs.s3.version.Versioning;
 import java.io.IOException;
 
-/** Whether buckets keep versions. Safe for all threads. */
+/** Handlers for a bucket's versioning state. Thread-safe. */
 public final class VersioningHandlers {
     private final BucketSettings settings;
 

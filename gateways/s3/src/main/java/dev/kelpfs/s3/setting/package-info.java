@@ -1,5 +1,5 @@
 /**
- * Settings of buckets: tags, CORS rules, policies and access control lists. They are kept with the entry of the bucket
+ * Bucket settings: tags, CORS rules, policies and ACLs. They are stored in the bucket's entry
  * ({@link dev.kelpfs.s3.setting.BucketSettings}).
  *
  * <p>Source: docs/protocol/s3.md, Buckets on the filer.

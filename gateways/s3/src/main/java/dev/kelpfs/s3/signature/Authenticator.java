@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Authenticates requests by their signatures. Safe for all threads.
+ * Authenticates requests by their signatures. Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Signatures.
  */
@@ -38,8 +38,10 @@ public final class Authenticator {
     private final SigningKeys keys = new SigningKeys();
 
     /**
-     * @param holders asked for each request
-     * @param targets what clients may have signed
+     * Creates an authenticator.
+     *
+     * @param holders looks up access keys; called for every request
+     * @param targets the hosts and paths that clients may have signed
      */
     public Authenticator(KeyHolders holders, InstantSource clock, SignedTargets targets) {
         this.targets = targets;
@@ -48,11 +50,11 @@ public final class Authenticator {
     }
 
     /**
-     * Finds the sender of a request.
+     * Authenticates an S3 request.
      *
-     * @param address the target of the request; its bucket may be in the name of the host
-     * @param isOpen whether unsigned requests are served too. Then a signature by an unknown key counts as none, because many programs
-     *     cannot send unsigned requests and are given made-up keys.
+     * @param address the request's target, whose bucket may come from the host name
+     * @param isOpen whether unsigned requests are also served. If so, a request signed with an unknown key is treated
+     *     as unsigned, because many clients cannot send unsigned requests and are configured with dummy keys.
      * @throws dev.kelpfs.s3.protocol.S3Exception if the signature is incomplete, expired or invalid
      */
     public Sender authenticate(Request request, ObjectAddress address, QueryParameters parameters, boolean isOpen) {
@@ -80,10 +82,10 @@ public final class Authenticator {
     }
 
     /**
-     * Finds the sender of a call to another service than S3, such as IAM, whose signature always covers the whole body.
+     * Authenticates a call to a non-S3 service such as IAM, whose signature always covers the whole body.
      *
-     * @param body that was read
-     * @param isOpen as for {@link #authenticate(Request, ObjectAddress, QueryParameters, boolean)}
+     * @param body the request body
+     * @param isOpen see {@link #authenticate(Request, ObjectAddress, QueryParameters, boolean)}
      */
     public ServiceSender authenticate(Request request, QueryParameters parameters, byte[] body, boolean isOpen) {
         requireOneSignature(request, parameters);
@@ -113,7 +115,12 @@ public final class Authenticator {
                 .orElse("");
     }
 
-    /** Checks a signature. @param hash of the body, or its placeholder @return the key that made it */
+    /**
+     * Verifies a signature.
+     *
+     * @param hash the payload hash or its placeholder
+     * @return the signing key
+     */
     private byte[] verified(Request request, QueryParameters parameters, V4Signature signed, KeyHolder holder, String hash) {
         signed.requireScopeOfDay();
         requireSignedHeaders(request, signed);
@@ -128,7 +135,7 @@ public final class Authenticator {
         }
         if (!isRight) {
             String text = canonical.text(UriEncoding.encode(request.path(), true), request.header("host").orElse(""));
-            // Who writes a client finds its mistake by comparing these with its own.
+            // Client developers can debug a mismatch by comparing these with their own values.
             throw S3Error.SIGNATURE_DOES_NOT_MATCH.failure().with("AWSAccessKeyId", signed.scope().accessKeyId())
                     .with("StringToSign", signed.textToSign(text)).with("SignatureProvided", signed.signature())
                     .with("CanonicalRequest", text);
@@ -137,18 +144,18 @@ public final class Authenticator {
         return key;
     }
 
-    /** Tests whether a host and a path were signed. */
+    /** Returns a predicate that tests whether the signature matches a host and path. */
     private static BiPredicate<String, String> isSigned(CanonicalRequest canonical, V4Signature signed, byte[] key) {
         return (host, path) -> {
             String text = canonical.text(path, host);
             if (Hmac.isSame(Hmac.hex(key, signed.textToSign(text)), signed.signature())) return true;
-            // Some clients sign the text of a header in UTF-8, but send it in Latin-1.
+            // Some clients sign header text as UTF-8 but send it as Latin-1.
             String inUtf8 = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
             return !inUtf8.equals(text) && Hmac.isSame(Hmac.hex(key, signed.textToSign(inUtf8)), signed.signature());
         };
     }
 
-    /** Which of two signatures is meant? */
+    /** Rejects a request with two signatures, which would be ambiguous. */
     private static void requireOneSignature(Request request, QueryParameters parameters) {
         boolean isInUrl = parameters.has("X-Amz-Algorithm") || parameters.has("Signature");
         if (!isInUrl || request.header("authorization").orElse("").isBlank()) return;
@@ -156,7 +163,7 @@ public final class Authenticator {
                 + "Signature query string parameter or the Authorization header should be specified");
     }
 
-    /** The key that a request names in any form; empty if there is none. */
+    /** Returns the access key ID from any form of signature, or an empty string if there is none. */
     private static String accessKeyId(Request request, QueryParameters parameters) {
         String inUrl = parameters.text("AWSAccessKeyId") + parameters.text("X-Amz-Credential").split("/", 2)[0];
         if (!inUrl.isEmpty()) return inUrl;
@@ -197,8 +204,8 @@ public final class Authenticator {
     }
 
     /**
-     * Requires that all headers that affect the request are signed, because others could add them to a request or to a
-     * presigned URL.
+     * Requires every header that affects the request to be signed, because a third party could otherwise add it to a
+     * request or presigned URL.
      */
     private static void requireSignedHeaders(Request request, V4Signature signed) {
         if (!signed.headers().contains("host")) throw S3Error.ACCESS_DENIED.failure("the host header must be signed");

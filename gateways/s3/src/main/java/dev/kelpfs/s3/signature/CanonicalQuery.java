@@ -8,16 +8,23 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The query as clients sign it: encoded anew, sorted, and without the signature itself. Pure. Source: docs/protocol/s3.md, Signatures. */
+/**
+ * Builds the canonical query string that clients sign: re-encoded, sorted and without the signature itself. Stateless.
+ * Source: docs/protocol/s3.md, Signatures.
+ */
 final class CanonicalQuery {
     private static final String SIGNATURE = "X-Amz-Signature";
-    /** Digits in the order of their values; clients write capital letters. */
+    /** Hex digits in value order; clients use uppercase. */
     private static final String HEX = "0123456789ABCDEF";
     private static final int ESCAPE = 3;
 
     private CanonicalQuery() {}
 
-    /** @param parameters those of the same query */
+    /**
+     * Returns the canonical form of a query.
+     *
+     * @param parameters the parsed form of the same query
+     */
     static String of(String rawQuery, QueryParameters parameters) {
         String sent = asSent(rawQuery);
         return sent == null ? built(parameters) : sent;
@@ -27,13 +34,16 @@ final class CanonicalQuery {
         return built(parameters, true);
     }
 
-    /** The same, but with the values of a repeated parameter in the order in which they came. So MinIO's clients sign them. */
+    /**
+     * Like {@link #build(QueryParameters)}, but keeps the values of a repeated parameter in their original order, which
+     * is how MinIO clients sign them.
+     */
     static String withValuesInOrder(QueryParameters parameters) {
         return built(parameters, false);
     }
 
     private static String built(QueryParameters parameters, boolean sortsValues) {
-        // By name, then by value: "select" comes before "select-type", although '=' comes after '-'.
+        // Sort by name, then by value: "select" comes before "select-type", even though '=' comes after '-'.
         Map<String, List<String>> sorted = new TreeMap<>();
         for (String name : parameters.names()) {
             if (name.equals(SIGNATURE)) continue;
@@ -47,7 +57,10 @@ final class CanonicalQuery {
         return query.toString();
     }
 
-    /** The text that came, if it has this form already, as nearly always; null if it must be built. Building it costs ten times as much. */
+    /**
+     * Returns the received query if it is already canonical, as it nearly always is, or null if it must be built.
+     * Building costs ten times as much.
+     */
     static @Nullable String asSent(String rawQuery) {
         if (rawQuery.isEmpty()) return rawQuery;
         int signature = -1;
@@ -75,7 +88,7 @@ final class CanonicalQuery {
         return rawQuery.substring(0, signature) + rawQuery.substring(afterSignature + 1);
     }
 
-    /** Whether the second name comes after the first one. */
+    /** Returns whether the second name sorts after the first. */
     private static boolean isAfter(String text, int first, int firstEnd, int second, int secondEnd) {
         int common = Math.min(firstEnd - first, secondEnd - second);
         for (int i = 0; i < common; i++) {
@@ -85,7 +98,10 @@ final class CanonicalQuery {
         return firstEnd - first < secondEnd - second;
     }
 
-    /** The end of the characters from a position on that stand as they would be encoded. Escapes of others than ASCII are left out. */
+    /**
+     * Returns the end of the run of canonically encoded characters that starts at a position. Non-ASCII escapes end the
+     * run.
+     */
     private static int encodedUntil(String text, int from) {
         int at = from;
         while (at < text.length()) {

@@ -3,7 +3,7 @@ package dev.kelpfs.s3.signature;
 import dev.kelpfs.http.Request;
 import java.util.List;
 
-/** Builds the canonical request, the text that client and server sign. Source: docs/protocol/s3.md, Signatures. */
+/** Builds the canonical request, which both client and server sign. Source: docs/protocol/s3.md, Signatures. */
 final class CanonicalRequest {
     private final Request request;
     private final List<String> signedHeaders;
@@ -11,9 +11,11 @@ final class CanonicalRequest {
     private final String payloadHash;
 
     /**
-     * @param query as the client may have signed it
-     * @param signedHeaders names in lower case, in the order in which the client gave them
-     * @param payloadHash hash of the body, or its placeholder
+     * Creates a builder.
+     *
+     * @param query the query as the client may have signed it
+     * @param signedHeaders lowercase header names, in the client's order
+     * @param payloadHash the payload hash or its placeholder
      */
     CanonicalRequest(Request request, String query, List<String> signedHeaders, String payloadHash) {
         this.request = request;
@@ -22,7 +24,11 @@ final class CanonicalRequest {
         this.payloadHash = payloadHash;
     }
 
-    /** @param path in the encoding that the client may have used */
+    /**
+     * Returns the canonical request for a path and host.
+     *
+     * @param path the path, in an encoding that the client may have used
+     */
     String text(String path, String host) {
         StringBuilder out = new StringBuilder(512);
         out.append(request.method().name()).append('\n').append(path).append('\n').append(query).append('\n');
@@ -35,7 +41,7 @@ final class CanonicalRequest {
         return out.append('\n').append(String.join(";", signedHeaders)).append('\n').append(payloadHash).toString();
     }
 
-    /** Appends the values trimmed, with single spaces. */
+    /** Appends the values, trimmed and with whitespace collapsed. */
     private static void appendValues(StringBuilder out, List<String> values) {
         for (int i = 0; i < values.size(); i++) {
             if (i > 0) out.append(',');

@@ -5,10 +5,10 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /**
- * Verifies the signatures of the chunks of one body. Each signature includes the previous one, so that chunks cannot be
- * removed or reordered. For one thread.
+ * Verifies the chunk signatures of one body. Each signature covers the previous one, so chunks cannot be removed or
+ * reordered. Not thread-safe.
  *
- * <p>Source: docs/protocol/s3.md, Bodies in chunks.
+ * <p>Source: docs/protocol/s3.md, Chunked payloads.
  */
 public final class ChunkSignatures {
     private static final String EMPTY_HASH = Hmac.sha256Hex("");
@@ -19,10 +19,12 @@ public final class ChunkSignatures {
     private String previous;
 
     /**
-     * @param key signing key of the scope
-     * @param time time of the signature
-     * @param scope such as {@code 20261220/us-east-1/s3/aws4_request}
-     * @param seed signature of the request's headers
+     * Creates a verifier.
+     *
+     * @param key the scope's signing key
+     * @param time the signature's timestamp
+     * @param scope a scope such as {@code 20261220/us-east-1/s3/aws4_request}
+     * @param seed the signature of the request headers
      */
     public ChunkSignatures(byte[] key, String time, String scope, String seed) {
         this.key = key;
@@ -30,17 +32,25 @@ public final class ChunkSignatures {
         this.previous = seed;
     }
 
-    /** Adds data of the current chunk, or lines of the trailer. */
+    /** Adds data from the current chunk, or trailer lines. */
     public void update(byte[] bytes, int offset, int length) {
         hash.update(bytes, offset, length);
     }
 
-    /** Ends a chunk. @throws S3Exception SignatureDoesNotMatch if the signature is invalid */
+    /**
+     * Ends a chunk.
+     *
+     * @throws S3Exception SignatureDoesNotMatch if the signature is invalid
+     */
     public void endChunk(String signature) {
         check("AWS4-HMAC-SHA256-PAYLOAD" + dateAndScope + previous + "\n" + EMPTY_HASH + "\n" + digest(), signature);
     }
 
-    /** Ends the trailer. @throws S3Exception SignatureDoesNotMatch if the signature is invalid */
+    /**
+     * Ends the trailer.
+     *
+     * @throws S3Exception SignatureDoesNotMatch if the signature is invalid
+     */
     public void endTrailer(String signature) {
         check("AWS4-HMAC-SHA256-TRAILER" + dateAndScope + previous + "\n" + digest(), signature);
     }

@@ -4,15 +4,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * The scope of a signature: {@code AKID/20261220/us-east-1/s3/aws4_request}.
+ * A signature's credential scope, such as {@code AKID/20261220/us-east-1/s3/aws4_request}.
  *
- * @param date of the signing key, as {@code yyyyMMdd}
+ * @param date the signing key's date, as {@code yyyyMMdd}
  */
 record CredentialScope(String accessKeyId, String date, String region, String service) {
     private static final String END = "/aws4_request";
     private static final int DATE_DIGITS = 8;
 
-    /** Parses a scope; empty if it is malformed. The id may contain slashes, the other parts not. */
+    /** Parses a scope; returns empty if it is malformed. Only the access key ID may contain slashes. */
     static Optional<CredentialScope> parse(String text) {
         if (!text.endsWith(END)) return Optional.empty();
         int end = text.length() - END.length();
@@ -25,12 +25,12 @@ record CredentialScope(String accessKeyId, String date, String region, String se
                 text.substring(service + 1, end)));
     }
 
-    /** The scope without the access key id, as it is signed. */
+    /** Returns the scope in its signed form, without the access key ID. */
     String text() {
         return date + "/" + region + "/" + service + END;
     }
 
-    /** Derives the signing key of this scope. */
+    /** Derives the signing key for this scope. */
     byte[] signingKey(String secret) {
         byte[] day = Hmac.of(("AWS4" + secret).getBytes(StandardCharsets.UTF_8), date);
         return Hmac.of(Hmac.of(Hmac.of(day, region), service), "aws4_request");

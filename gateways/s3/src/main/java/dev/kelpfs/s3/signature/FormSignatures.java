@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Checks the signature of an upload form, which covers its policy: version 4, or version 2, which many libraries still make for forms.
- * Safe for all threads.
+ * Verifies the signature of an upload form, which covers its policy. Supports Signature Version 4, and Version 2, which
+ * many libraries still use for forms. Thread-safe.
  */
 public final class FormSignatures {
     private final KeyHolders holders;
@@ -20,9 +20,9 @@ public final class FormSignatures {
     /**
      * Returns the signer of a form.
      *
-     * @param field the value of a field by its name in lower case; empty if it is missing
-     * @return empty if the form has neither policy nor signature
-     * @throws dev.kelpfs.s3.protocol.S3Exception if one of them is missing, or the signature is wrong
+     * @param field returns a field's value by lowercase name, or an empty string if it is missing
+     * @return empty if the form has neither a policy nor a signature
+     * @throws dev.kelpfs.s3.protocol.S3Exception if only one of them is present or the signature is invalid
      */
     public Optional<Identity> signer(UnaryOperator<String> field) {
         String policy = field.apply("policy");

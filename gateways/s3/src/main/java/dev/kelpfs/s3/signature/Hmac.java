@@ -9,10 +9,13 @@ import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** HMAC-SHA-256 and SHA-256 of strings with one character for each byte. */
+/** Computes HMAC-SHA-256 and SHA-256 over strings that hold one character per byte. */
 final class Hmac {
     private static final String ALGORITHM = "HmacSHA256";
-    /** Copied for each use, because the search for a provider takes longer than a signature. Never updated. */
+    /**
+     * Prototype that is cloned for each use, because the provider lookup is slower than computing a signature. Never
+     * mutated.
+     */
     private static final Mac MAC = newMac();
     private static final MessageDigest SHA_256 = newSha256();
 
@@ -42,7 +45,7 @@ final class Hmac {
         return HexFormat.of().formatHex(of(key, text));
     }
 
-    /** HMAC-SHA-1 in base64, for signatures of version 2. */
+    /** Returns an HMAC-SHA-1 in Base64, for Signature Version 2. */
     static String sha1Base64(String secret, String text) {
         try {
             Mac mac = Mac.getInstance("HmacSHA1");
@@ -73,7 +76,7 @@ final class Hmac {
         return HexFormat.of().formatHex(sha256().digest(text.getBytes(StandardCharsets.ISO_8859_1)));
     }
 
-    /** Compares in constant time. */
+    /** Compares two strings in constant time. */
     static boolean isSame(String expected, String sent) {
         return MessageDigest.isEqual(expected.getBytes(StandardCharsets.ISO_8859_1), sent.getBytes(StandardCharsets.ISO_8859_1));
     }

@@ -2,23 +2,23 @@ package dev.kelpfs.s3.signature;
 
 import java.util.Optional;
 
-/** The encoding of a request body, and how it is signed. */
+/** The encoding and signing mode of a request body. */
 public sealed interface Payload {
     /**
      * A plain body.
      *
-     * @param sha256 hash of the body in hex, if it is signed
+     * @param sha256 the body's hash in hex, if it is signed
      */
     record Plain(Optional<String> sha256) implements Payload {}
 
     /**
-     * A body with the encoding {@code aws-chunked}.
+     * An {@code aws-chunked} body.
      *
-     * @param signatures of the chunks, if they are signed
+     * @param signatures the chunk verifier, if the chunks are signed
      * @param hasTrailer whether trailers follow the last chunk
      */
     record Chunked(Optional<ChunkSignatures> signatures, boolean hasTrailer) implements Payload {}
 
-    /** A plain body that is not signed. */
+    /** A plain, unsigned body. */
     Payload UNSIGNED = new Plain(Optional.empty());
 }

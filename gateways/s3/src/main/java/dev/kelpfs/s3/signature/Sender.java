@@ -7,6 +7,6 @@ import java.util.Optional;
  * The authenticated sender of a request.
  *
  * @param identity empty for an unsigned request
- * @param payload encoding of the body, and how it is signed
+ * @param payload the body's encoding and signing mode
  */
 public record Sender(Optional<Identity> identity, Payload payload) {}

@@ -4,11 +4,11 @@ import dev.kelpfs.identity.Identity;
 import java.util.Optional;
 
 /**
- * The authenticated sender of a call to another service than S3.
+ * The authenticated sender of a call to a non-S3 service.
  *
- * @param service that the signature is for; empty for an unsigned call
+ * @param service the service named in the signature; empty for an unsigned call
  * @param identity empty for an unsigned call
  * @param accessKeyId empty for an unsigned call
- * @param sessionToken empty for none
+ * @param sessionToken empty if there is none
  */
 public record ServiceSender(String service, Optional<Identity> identity, String accessKeyId, String sessionToken) {}

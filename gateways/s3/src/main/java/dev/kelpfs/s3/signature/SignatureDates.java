@@ -12,20 +12,20 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Reads the dates that clients sign: all forms of HTTP, and that of e-mail with an offset, {@code Tue, 27 Mar 2007 19:36:42 +0000},
- * which the examples of AWS have. Pure.
+ * Parses the dates that clients sign: all HTTP formats, plus the email format with an offset,
+ * {@code Tue, 27 Mar 2007 19:36:42 +0000}, which the AWS examples use. Stateless.
  *
  * <p>Source: RFC 9110, 5.6.7; https://docs.aws.amazon.com/AmazonS3/latest/API/RESTAuthentication.html.
  */
 final class SignatureDates {
-    /** Both without a zone; it is UTC. */
+    /** Obsolete HTTP formats. Neither has a parsed zone; both are UTC. */
     private static final List<DateTimeFormatter> OLD_FORMS = List.of(
             DateTimeFormatter.ofPattern("EEEE, dd-MMM-yy HH:mm:ss 'GMT'", Locale.ENGLISH),
             DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.ENGLISH));
 
     private SignatureDates() {}
 
-    /** Empty for any other text. */
+    /** Parses a date; returns empty if no format matches. */
     static Optional<Instant> parse(String text) {
         Optional<Instant> usual = HttpDates.parse(text);
         if (usual.isPresent()) return usual;

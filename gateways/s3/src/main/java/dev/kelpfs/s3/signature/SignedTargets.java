@@ -11,25 +11,31 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
- * The hosts and paths that a client may have signed for a request. Proxies change both on the way, and say so in headers. Whatever was
- * signed means the bucket and the key that the request acts on; otherwise a header could lead a signed URL to another object. Immutable.
+ * The hosts and paths that a client may have signed for a request. Proxies rewrite both and report that in headers. Any
+ * accepted combination must denote the bucket and key that the request acts on; otherwise a header could redirect a
+ * signed URL to another object. Immutable.
  *
  * <p>Source: docs/protocol/s3.md, Behind a proxy.
  *
- * @param signedHost a host that clients may have signed, too; empty for none
- * @param buckets finds the bucket in the name of a host
- * @param isBucket whether there is a bucket with this name
+ * @param signedHost an additional host that clients may have signed; empty for none
+ * @param buckets extracts the bucket from a host name
+ * @param isBucket tests whether a bucket with a given name exists
  */
 public record SignedTargets(String signedHost, BucketHosts buckets, Predicate<String> isBucket) {
-    /** Whether one of them was signed. @param isSigned is given a host and a path */
+    /**
+     * Returns whether any candidate host and path was signed.
+     *
+     * @param isSigned tests a host and a path
+     */
     boolean match(Request request, BiPredicate<String, String> isSigned) {
         String host = request.header("host").orElse("");
         BiPredicate<String, String> isMeant =
                 (name, path) -> buckets.bucket(name).equals(buckets.bucket(request)) && isSigned.test(name, path);
-        // Nearly always.
+        // The common case.
         String encoded = UriEncoding.encode(request.path(), true);
         if (isMeant.test(host, encoded)) return true;
-        // Clients encode the path differently before they sign it; both forms are accepted, because they decode to the same key.
+        // Clients differ in how they encode the path before signing. Accept both forms, since they decode to the same
+        // key.
         Set<String> paths = new LinkedHashSet<>(List.of(encoded, request.rawPath()));
         String prefix = BucketHosts.forwardedPrefix(request);
         boolean isKnown = signedHost.isEmpty() && !prefix.isEmpty() && !isBucket.test(prefix.replaceFirst("^/", "").split("/", 2)[0]);
@@ -46,7 +52,7 @@ public record SignedTargets(String signedHost, BucketHosts buckets, Predicate<St
             hosts.add(forwarded);
             names.add(withoutPort(forwarded));
         }
-        // Clients leave out the usual port of their scheme, and some proxies name the host without its port.
+        // Clients omit their scheme's default port, and some proxies report the host without its port.
         hosts.addAll(names);
         if (!port.isEmpty()) names.forEach(name -> hosts.add(name + ":" + port));
         return hosts;

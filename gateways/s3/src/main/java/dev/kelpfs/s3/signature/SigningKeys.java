@@ -3,7 +3,7 @@ package dev.kelpfs.s3.signature;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Caches signing keys, which are derived from secret keys and valid for a day. Safe for all threads. */
+/** Caches signing keys, which are derived from secret keys and valid for one day. Thread-safe. */
 final class SigningKeys {
     private static final int MAX_KEYS = 10_000;
 

@@ -16,14 +16,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A parsed signature of version 2, from the header or the URL. Some tools still make URLs with it.
+ * A parsed Signature Version 2, from the header or the URL. Some tools still use it to presign URLs.
  *
  * <p>Source: docs/protocol/s3.md, Signatures.
  *
- * @param accessKeyId id of the key that made it
- * @param signature HMAC-SHA1 in base64
- * @param date the line of the signed text for the date: the header {@code Date}, or the end of a URL's validity
- * @param time of the signature; for a URL, the end of its validity
+ * @param accessKeyId the ID of the signing key
+ * @param signature the HMAC-SHA1 in Base64
+ * @param date the date line of the string to sign: the {@code Date} header, or a URL's expiry
+ * @param time the signature's timestamp; for a URL, its expiry
  * @param isInUrl whether the URL is presigned
  */
 record V2Signature(String accessKeyId, String signature, String date, Instant time, boolean isInUrl) {
@@ -40,9 +40,9 @@ record V2Signature(String accessKeyId, String signature, String date, Instant ti
             "response-content-language", "response-content-type", "response-expires");
 
     /**
-     * Parses the signature of a request; empty if it has none of this version.
+     * Parses a request's signature; returns empty if it has no Version 2 signature.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception if a part of it is missing or malformed
+     * @throws dev.kelpfs.s3.protocol.S3Exception if a component is missing or malformed
      */
     static Optional<V2Signature> of(Request request, QueryParameters parameters) {
         if (parameters.has("Signature") || parameters.has(KEY_ID)) return Optional.of(inUrl(parameters));
@@ -52,7 +52,7 @@ record V2Signature(String accessKeyId, String signature, String date, Instant ti
         if (colon <= SCHEME.length()) {
             throw S3Error.INVALID_ARGUMENT.failure("AWS authorization header is invalid. Expected AwsAccessKeyId:signature");
         }
-        // A client that cannot set the date sends it in a header of its own, and signs an empty line.
+        // A client that cannot set Date sends x-amz-date instead, and signs an empty date line.
         Optional<String> own = request.header("x-amz-date");
         String date = request.header("date").orElse("");
         Instant time = SignatureDates.parse(own.orElse(date)).filter(each -> !each.isBefore(Instant.EPOCH))
@@ -76,21 +76,25 @@ record V2Signature(String accessKeyId, String signature, String date, Instant ti
         return new V2Signature(accessKeyId, signature, expires, end, true);
     }
 
-    /** Whether the signature was made with this secret for this very request. @param address the target of the request */
+    /**
+     * Returns whether this signature matches the secret and this exact request.
+     *
+     * @param address the request's target
+     */
     boolean isMadeBy(String secret, Request request, ObjectAddress address, QueryParameters parameters) {
         String head = request.method().name() + "\n" + value("content-md5", request, parameters) + "\n"
                 + value("content-type", request, parameters) + "\n" + date + "\n" + amazonHeaders(request, parameters);
         String resources = subresources(request, parameters);
-        // A bucket in the name of the host is signed like one in the path.
+        // A bucket in the host name is signed as if it were in the path.
         boolean isInHost = !ObjectAddress.of(request.path()).equals(address);
         String path = (isInHost ? "/" + address.bucket() : "") + request.rawPath();
         List<String> paths = new ArrayList<>(List.of(path));
-        // Python's SDK signs the path of a bucket with a slash that it does not send.
+        // The Python SDK signs a bucket path with a trailing slash that it does not send.
         if (path.indexOf('/', 1) < 0) paths.add(path + "/");
         return paths.stream().anyMatch(each -> Hmac.isSame(Hmac.sha1Base64(secret, head + each + resources), signature));
     }
 
-    /** A header, which may be in the query of a presigned URL instead. */
+    /** Returns a header's value, which a presigned URL may carry in its query instead. */
     private String value(String header, Request request, QueryParameters parameters) {
         return request.header(header).or(() -> parameters.names().stream().filter(name -> isInUrl && name.equalsIgnoreCase(header))
                 .findFirst().map(parameters::text)).orElse("").strip();
@@ -112,7 +116,10 @@ record V2Signature(String accessKeyId, String signature, String date, Instant ti
         return text.toString();
     }
 
-    /** What selects an operation is signed, although some SDKs do not sign all of it: they have to use version 4 for that. */
+    /**
+     * Returns the subresource part of the string to sign. Everything that selects an operation must be signed; SDKs
+     * that omit some of it must use Version 4 for those operations.
+     */
     private static String subresources(Request request, QueryParameters parameters) {
         StringBuilder text = new StringBuilder();
         for (String name : new TreeSet<>(parameters.names())) {
@@ -120,7 +127,7 @@ record V2Signature(String accessKeyId, String signature, String date, Instant ti
             text.append(text.isEmpty() ? '?' : '&').append(name);
             if (!parameters.text(name).isEmpty()) text.append('=').append(parameters.text(name));
         }
-        // The signed text has one character for each byte.
+        // The string to sign holds one character per byte.
         return new String(text.toString().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 }

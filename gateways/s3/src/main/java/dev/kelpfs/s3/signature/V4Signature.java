@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A parsed signature (AWS version 4), from the header or the URL.
+ * A parsed AWS Signature Version 4, from the header or the URL.
  *
- * @param time time of the signature, {@code yyyyMMdd'T'HHmmss'Z'}
- * @param headers names of the signed headers in lower case, in their order
+ * @param time the signature's timestamp, as {@code yyyyMMdd'T'HHmmss'Z'}
+ * @param headers the lowercase names of the signed headers, in order
  * @param signature 64 hex digits
- * @param validity lifetime of a presigned URL; empty for a signature in a header
+ * @param validity the lifetime of a presigned URL; empty for a header signature
  */
 record V4Signature(
         CredentialScope scope, String time, List<String> headers, String signature, Optional<Duration> validity) {
@@ -30,13 +30,14 @@ record V4Signature(
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT);
     private static final int TIME_CHARACTERS = 16;
     private static final long MAX_SECONDS = Duration.ofDays(7).toSeconds();
-    /** Parameters of a presigned URL, in the order in which a missing one is reported. */
+    /** Required parameters of a presigned URL, in the order in which missing ones are reported. */
     private static final List<String> IN_URL = List.of(
             "X-Amz-Algorithm", "X-Amz-Credential", "X-Amz-Date", "X-Amz-Expires", "X-Amz-SignedHeaders", "X-Amz-Signature");
 
     /**
-     * Parses the signature of a request; empty if it has none of this version. @throws S3Exception if a part of it is
-     * missing or malformed
+     * Parses a request's signature; returns empty if it has no Version 4 signature.
+     *
+     * @throws S3Exception if a component is missing or malformed
      */
     static Optional<V4Signature> of(Request request, QueryParameters parameters) {
         if (parameters.has("X-Amz-Algorithm") || parameters.has("X-Amz-Signature")) return Optional.of(inUrl(parameters));
@@ -101,7 +102,11 @@ record V4Signature(
         return S3Error.AUTHORIZATION_QUERY_PARAMETERS_ERROR.failure(reason);
     }
 
-    /** The time of the signature. @throws S3Exception if it is invalid */
+    /**
+     * Returns the signature's timestamp.
+     *
+     * @throws S3Exception if it is invalid
+     */
     Instant instant() {
         try {
             if (time.length() == TIME_CHARACTERS && time.charAt(8) == 'T' && time.endsWith("Z")) {
@@ -109,14 +114,17 @@ record V4Signature(
                         .toInstant(ZoneOffset.UTC);
             }
         } catch (DateTimeException noTime) {
-            // Refused below.
+            // Rejected below.
         }
         throw validity.isPresent()
                 ? wrongUrl("X-Amz-Date must be in the form yyyyMMdd'T'HHmmss'Z', got " + time)
                 : S3Error.ACCESS_DENIED.failure("AWS authentication requires a valid Date or x-amz-date header, got " + time);
     }
 
-    /** Each request needs it, and a formatter takes as long as all the rest of a signature. */
+    /**
+     * Parses digits by hand: every request needs this, and a formatter would take as long as the rest of the
+     * verification.
+     */
     private int number(int from, int to) {
         int number = 0;
         for (int i = from; i < to; i++) {
@@ -127,21 +135,29 @@ record V4Signature(
         return number;
     }
 
-    /** Checks that it is for S3. @throws S3Exception if it is not */
+    /**
+     * Checks that the signature is scoped to S3.
+     *
+     * @throws S3Exception if it is not
+     */
     void requireS3() {
         if (scope.service().equals("s3")) return;
         String reason = "the service must be s3, got " + scope.service();
         throw validity.isPresent() ? wrongUrl(reason) : malformed(reason);
     }
 
-    /** Checks that the key was derived for the day of the signature. @throws S3Exception if it was not */
+    /**
+     * Checks that the scope's date matches the signature's.
+     *
+     * @throws S3Exception if it does not
+     */
     void requireScopeOfDay() {
         if (time.startsWith(scope.date())) return;
         throw validity.isPresent() ? wrongUrl("the date in X-Amz-Credential does not match X-Amz-Date")
                 : malformed("the date in Credential does not match the request date " + time);
     }
 
-    /** The string to sign. */
+    /** Returns the string to sign. */
     String textToSign(String canonicalRequest) {
         return ALGORITHM + "\n" + time + "\n" + scope.text() + "\n" + Hmac.sha256Hex(canonicalRequest);
     }

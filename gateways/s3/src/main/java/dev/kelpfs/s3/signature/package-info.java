@@ -1,6 +1,6 @@
 /**
- * Verifies AWS signatures of version 4: in headers, in presigned URLs, and of the chunks of a body. Start at
- * {@link dev.kelpfs.s3.signature.Authenticator}. Pure but for a small cache.
+ * Verifies AWS Signature Version 4 in headers, presigned URLs and body chunks. Start at
+ * {@link dev.kelpfs.s3.signature.Authenticator}. Stateless except for a small cache.
  *
  * <p>Source: docs/protocol/s3.md, Signatures.
  */

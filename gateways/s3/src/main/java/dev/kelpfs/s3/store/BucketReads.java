@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads the entry of a bucket once for each request, although permissions, encryption, quota and others need it: for a gateway in a process
- * of its own, each read is a call to the filer.
+ * Caches a bucket's entry for the duration of a request. Authorization, encryption, quotas and more all need it, and
+ * for a standalone gateway every read is a call to the filer.
  *
- * <p>A transaction reads it again, once, because it has locked the bucket. So what decides about the change itself, such as whether the
- * bucket keeps versions, is never older than the change.
+ * <p>A transaction rereads the entry once, after locking the bucket. Settings that govern the change itself, such as
+ * versioning, are therefore never stale.
  */
 public final class BucketReads extends ForwardingFileTree {
-    /** What was read for the request of this thread, or in its transaction. */
+    /** The entries cached for the current request or transaction. */
     private static final ScopedValue<Map<EntryPath, Optional<Entry>>> KNOWN = ScopedValue.newInstance();
 
     public BucketReads(FileTree files) {
@@ -31,7 +31,7 @@ public final class BucketReads extends ForwardingFileTree {
         T run() throws Exception;
     }
 
-    /** Runs a handling that reads each bucket once. */
+    /** Runs a request handler with a fresh bucket cache. */
     public static <T> T during(Handling<T> handling) throws Exception {
         return ScopedValue.where(KNOWN, new HashMap<>(2)).call(handling::run);
     }

@@ -9,14 +9,18 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Gives new files in buckets other permissions than those of the gateway, for programs that read them on a mount. */
+/** Overrides the default permissions of new files in buckets, for applications that read them through a mount. */
 public final class FileModeTree extends ForwardingFileTree {
-    /** The permissions that the gateway gives files. Files with others got them from somebody else, and keep them. */
+    /** The gateway's default file permissions. Files with any other mode got it from elsewhere, and keep it. */
     public static final int USUAL = 0660;
 
     private final int permissions;
 
-    /** @param permissions the nine bits, as in 0644 */
+    /**
+     * Wraps a file tree.
+     *
+     * @param permissions the nine permission bits, such as 0644
+     */
     public FileModeTree(FileTree files, int permissions) {
         super(files);
         this.permissions = permissions;

@@ -15,13 +15,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collection;
 
-/** The file tree of a filer for S3: changes that the filer refuses fail with an error of S3. */
+/** Wraps a filer's file tree for S3, translating rejected changes into S3 errors. */
 public final class S3FileTree extends ForwardingFileTree {
     public S3FileTree(FileTree files) {
         super(files);
     }
 
-    /** @throws S3Exception if the filer refuses the change */
+    /**
+     * Applies a change.
+     *
+     * @throws S3Exception if the filer rejects it
+     */
     @Override
     public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
         try {
@@ -31,7 +35,11 @@ public final class S3FileTree extends ForwardingFileTree {
         }
     }
 
-    /** @throws S3Exception if a rule refuses the data */
+    /**
+     * Writes a file.
+     *
+     * @throws S3Exception if a filer rule rejects the data
+     */
     @Override
     public <P, T> T write(
             EntryPath path, InputStream content, WriteTerms terms, ContentCommit.Preparation<P> preparation,
@@ -43,7 +51,11 @@ public final class S3FileTree extends ForwardingFileTree {
         }
     }
 
-    /** @throws S3Exception if a rule refuses the data */
+    /**
+     * Stores content.
+     *
+     * @throws S3Exception if a filer rule rejects the data
+     */
     @Override
     public WrittenContent store(EntryPath path, InputStream content, WriteTerms terms) throws IOException {
         try {
@@ -53,7 +65,11 @@ public final class S3FileTree extends ForwardingFileTree {
         }
     }
 
-    /** @throws S3Exception with the reason, if the content is at a remote storage that cannot be read, or must not be reached */
+    /**
+     * Fetches remote content.
+     *
+     * @throws S3Exception with the reason, if the remote storage is unreadable or not allowed
+     */
     @Override
     public Entry fetch(EntryPath path, Entry entry) throws IOException {
         try {
@@ -66,7 +82,11 @@ public final class S3FileTree extends ForwardingFileTree {
         }
     }
 
-    /** @throws FilerException if it is not known whether the change was made */
+    /**
+     * Converts a filer error to an S3 error.
+     *
+     * @throws FilerException if the outcome of the change is unknown
+     */
     private static S3Exception refusal(FilerException failed) throws FilerException {
         String reason = failed.explanation();
         return switch (failed.reason()) {

@@ -1,6 +1,6 @@
 /**
- * The gateway's access to the filer: entries, transactions and content. Start at {@link dev.kelpfs.filesystem.FileTree}.
- * Independent of the meaning of objects.
+ * The gateway's access to the filer: entries, transactions and content. Start at
+ * {@link dev.kelpfs.filesystem.FileTree}. Independent of object semantics.
  */
 @NullMarked
 package dev.kelpfs.s3.store;

@@ -8,23 +8,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The directory with the versions of one object, except its null version. Attributes name and describe the latest
- * version, so that listings do not read the versions. Immutable.
+ * The directory that holds all versions of one object except its null version. Its attributes identify and summarize
+ * the latest version, so that listings need not read the versions. Immutable.
  *
  * <p>Source: docs/protocol/s3.md, Versions on the filer.
  *
- * @param entry the directory
+ * @param entry the directory's entry
  */
 public record VersionFolder(Entry entry) {
-    /** The name of the directory is that of the object with this suffix. */
+    /** Suffix appended to an object's name to form the directory name. */
     public static final String SUFFIX = ".versions";
-    /** The file of a delete marker with the id {@code null}. */
+    /** File name of a delete marker with the ID {@code null}. */
     public static final String NULL_MARKER = "v_null";
 
-    /** Attributes of a version. */
+    /** The attribute that holds a version's ID. */
     public static final String VERSION_ID = "Seaweed-X-Amz-Version-Id";
     public static final String DELETE_MARKER = "Seaweed-X-Amz-Delete-Marker";
-    /** When a version stopped to be the latest one, in nanoseconds since 1970. */
+    /** The attribute that records when a version became noncurrent, in nanoseconds since the epoch. */
     public static final String NONCURRENT_SINCE = "Seaweed-X-Amz-Noncurrent-Since-Ns";
 
     private static final String LATEST = "Seaweed-X-Amz-Latest-Version-";
@@ -34,40 +34,40 @@ public record VersionFolder(Entry entry) {
     private static final String TIME = LATEST + "Mtime";
     private static final String IS_MARKER = LATEST + "Is-Delete-Marker";
     private static final String NULL_IS_LATEST = "Seaweed-X-Amz-Null-Version-Is-Latest";
-    /** Attributes of the latest version, by the attributes of the directory with their values. */
+    /** Maps each directory attribute to the latest version's attribute that it mirrors. */
     private static final Map<String, String> COPIES = Map.of(
             ID, VERSION_ID, LATEST + "ETag", "Seaweed-X-Amz-ETag", LATEST + "Owner", "Seaweed-X-Amz-Owner",
             LATEST + "Storage-Class", "X-Amz-Storage-Class");
     private static final ByteString TRUE = ByteString.copyFromUtf8("true");
     private static final int MODE = EntryMode.DIRECTORY | 0770;
 
-    /** An empty directory. */
+    /** Creates an empty versions directory. */
     public static VersionFolder create(FuseAttributes times) {
         return new VersionFolder(Entry.newBuilder().setIsDirectory(true).setAttributes(times.toBuilder()
                 .clearMime().clearMd5().clearFileSize().clearInode().setFileMode(MODE)).build());
     }
 
-    /** The name of the file with a version. */
+    /** Returns the file name for a version. */
     public static String fileName(String versionId) {
         return "v_" + versionId;
     }
 
-    /** Whether the null version, which is not in this directory, is the latest one. */
+    /** Returns whether the latest version is the null version, which is stored outside this directory. */
     public boolean isNullLatest() {
         return text(NULL_IS_LATEST).equals("true");
     }
 
-    /** The file of the latest version; empty if it is the null version, or not known. */
+    /** Returns the latest version's file name, or an empty string if it is the null version or unknown. */
     public String latestName() {
         return isNullLatest() ? "" : text(FILE_NAME);
     }
 
-    /** The id of the latest version; empty if it is not known. */
+    /** Returns the latest version's ID, or an empty string if unknown. */
     public String latestId() {
         return isNullLatest() ? VersionId.NULL : text(ID);
     }
 
-    /** What listings show of the latest version; empty if it must be read. */
+    /** Returns the listing summary of the latest version, or empty if the version itself must be read. */
     public Optional<Entry> latest() {
         boolean isMarker = text(IS_MARKER).equals("true");
         boolean isKnown = !latestName().isEmpty() && isNumber(text(SIZE)) && isNumber(text(TIME))
@@ -86,7 +86,11 @@ public record VersionFolder(Entry entry) {
         return text.matches("[0-9]{1,18}");
     }
 
-    /** The directory after a version in it became the latest one. @param fileName its name */
+    /**
+     * Returns a copy that points to a new latest version in this directory.
+     *
+     * @param fileName the version's file name
+     */
     public VersionFolder withLatest(String fileName, Entry version, long bytes) {
         Entry.Builder changed = withoutLatest();
         COPIES.forEach((here, there) -> {
@@ -99,7 +103,7 @@ public record VersionFolder(Entry entry) {
         return new VersionFolder(changed.build());
     }
 
-    /** The directory after the null version became the latest one. */
+    /** Returns a copy that marks the null version as the latest. */
     public VersionFolder withNullLatest() {
         return new VersionFolder(withoutLatest().putExtended(NULL_IS_LATEST, TRUE).build());
     }

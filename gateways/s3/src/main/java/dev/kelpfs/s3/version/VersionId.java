@@ -5,16 +5,16 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /**
- * Ids of versions: 16 hex digits for the time, and 16 random ones. The time counts down, so that the newest version has
- * the first name in its directory. Early releases of SeaweedFS wrote the plain time. Pure.
+ * Version IDs, which consist of 16 hex digits of timestamp and 16 random ones. The timestamp is reversed so that the
+ * newest version sorts first in its directory. Early SeaweedFS releases wrote it unreversed. Stateless.
  *
  * <p>Source: docs/protocol/s3.md, Versions on the filer.
  */
 public final class VersionId {
-    /** The version that was written without versioning, or while it was suspended. */
+    /** The ID of a version written while versioning was off or suspended. */
     public static final String NULL = "null";
 
-    /** Plain times are below this number until the year 2116, reversed ones above it. */
+    /** Until the year 2116, plain timestamps are below this value and reversed ones are above it. */
     private static final long FIRST_REVERSED = 0x4000000000000000L;
     private static final int TIME_DIGITS = 16;
     private static final Pattern ID = Pattern.compile("[0-9A-Za-z._+=-]{20,200}");
@@ -22,28 +22,28 @@ public final class VersionId {
     private VersionId() {}
 
     /**
-     * Creates an id.
+     * Creates an ID.
      *
-     * @param nanos time since 1970
-     * @param isReversed whether the time counts down
+     * @param nanos nanoseconds since the epoch
+     * @param isReversed whether to reverse the timestamp
      */
     public static String of(long nanos, long random, boolean isReversed) {
         HexFormat hex = HexFormat.of();
         return hex.toHexDigits(isReversed ? Long.MAX_VALUE - nanos : nanos) + hex.toHexDigits(random);
     }
 
-    /** Whether a text can be the id of a version, here or at another S3 server. */
+    /** Returns whether a string is a well-formed version ID, from this or another S3 server. */
     public static boolean isPossible(String text) {
         return text.equals(NULL) || ID.matcher(text).matches();
     }
 
-    /** Whether the id has a time that counts down. */
+    /** Returns whether an ID has a reversed timestamp. */
     public static boolean isReversed(String id) {
         OptionalLong number = number(id);
         return number.isPresent() && number.getAsLong() > FIRST_REVERSED;
     }
 
-    /** The time in the id, in nanoseconds since 1970; empty if the id is of another kind. */
+    /** Returns an ID's timestamp in nanoseconds since the epoch, or empty if the ID has another format. */
     public static OptionalLong nanos(String id) {
         OptionalLong number = number(id);
         if (number.isEmpty() || number.getAsLong() <= FIRST_REVERSED) return number;

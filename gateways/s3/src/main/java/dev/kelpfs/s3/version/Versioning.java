@@ -5,18 +5,18 @@ import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.wire.filer.Entry;
 import java.util.Map;
 
-/** Whether a bucket keeps the versions of its objects. */
+/** A bucket's versioning state. */
 public enum Versioning {
-    /** Never enabled: each object has one version, without an id. */
+    /** Never enabled: each object has a single version with no ID. */
     OFF(""),
-    /** Each write creates a version. */
+    /** Every write creates a new version. */
     ENABLED("Enabled"),
-    /** Each write replaces the version with the id {@code null}; all others stay. */
+    /** Every write replaces the version with the ID {@code null}; all others are kept. */
     SUSPENDED("Suspended");
 
-    /** Attribute of the bucket with the state. */
+    /** The bucket attribute that holds the state. */
     public static final String ATTRIBUTE = "Seaweed-X-Amz-Versioning";
-    /** Attribute of buckets with object lock, which always keep versions. */
+    /** The attribute that marks buckets with Object Lock, which are always versioned. */
     public static final String LOCK_ATTRIBUTE = "Seaweed-X-Amz-Object-Lock-Enabled";
 
     private final String status;
@@ -25,12 +25,16 @@ public enum Versioning {
         this.status = status;
     }
 
-    /** The name in documents and in the attribute; empty for {@link #OFF}. */
+    /** Returns the name used in documents and in the attribute, which is empty for {@link #OFF}. */
     public String status() {
         return status;
     }
 
-    /** The attributes of a new bucket. @param lockEnabled value of the header {@code x-amz-bucket-object-lock-enabled} */
+    /**
+     * Returns the versioning attributes for a new bucket.
+     *
+     * @param lockEnabled the value of the {@code x-amz-bucket-object-lock-enabled} header
+     */
     public static Map<String, ByteString> atCreation(String lockEnabled) {
         if (lockEnabled.isEmpty() || lockEnabled.equalsIgnoreCase("false")) return Map.of();
         if (!lockEnabled.equalsIgnoreCase("true")) {

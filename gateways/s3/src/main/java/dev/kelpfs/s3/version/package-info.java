@@ -1,6 +1,6 @@
 /**
- * The versions of objects: their ids, the states of a bucket, and the directory that holds the versions of one object.
- * Pure. Start at {@link dev.kelpfs.s3.version.VersionFolder}.
+ * Object versioning: version IDs, bucket states, and the directory that holds an object's versions. Free of side
+ * effects. Start at {@link dev.kelpfs.s3.version.VersionFolder}.
  *
  * <p>Source: docs/protocol/s3.md, Versions on the filer.
  */

@@ -14,7 +14,10 @@ import java.util.HexFormat;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The example in the documentation of AWS ("Signature calculations for the Authorization header: transferring payload in chunks"). */
+/**
+ * Uses the example from the AWS documentation ("Signature calculations for the Authorization header: transferring
+ * payload in chunks").
+ */
 class AwsChunkedStreamTest {
     private static final byte[] KEY = HexFormat.of().parseHex("dbb893acc010964918f1fd433add87c70e8b0db6be30c1fbeafefa5ec6ba8378");
     private static final String SEED = "4f232c4386841ef735655705268965c44a0e4690baa4adea153f7db9fa80a0a9";
@@ -42,7 +45,7 @@ class AwsChunkedStreamTest {
         assertThat(new String(read(FIRST + SECOND + LAST), StandardCharsets.US_ASCII)).isEqualTo("a".repeat(66_560));
     }
 
-    /** The example with a checksum behind the chunks ("... with trailing headers"). */
+    /** Uses the example with a trailing checksum ("... with trailing headers"). */
     @Test
     void aTrailerIsWhatWasSigned() throws IOException {
         String seed = "106e2a8a18243abcf37539882f36619c00e2dfc72633413f02d3b74544bfeb8e";
@@ -68,7 +71,7 @@ class AwsChunkedStreamTest {
         }
     }
 
-    /** The checksum of an upload by {@code mc cp --checksum}. */
+    /** {@code mc cp --checksum} sends its checksum in this form. */
     @Test
     void aTrailerWithoutSignatureCanHaveAnotherEmptyLine() throws IOException {
         for (String end : new String[] {"x-amz-checksum-crc32:NhCmhg==\n\r\n\r\n", "x-amz-checksum-crc32:NhCmhg==\r\n\r\n"}) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ChecksumAlgorithmTest {
-    /** The check values that the catalogue of CRCs and the standards of SHA name. */
+    /** Uses the check values from the CRC catalog and the SHA standards. */
     @ParameterizedTest
     @CsvSource({
         "CRC32, cbf43926", "CRC32C, e3069283", "CRC64NVME, ae8b14860a799888", "SHA1, f7c3bc1d808e04732adf679965ccc34ca7ae3441",

@@ -14,7 +14,11 @@ class EventRulesTest {
         return EventRules.parse(document.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** @param filter pairs of a name and a value */
+    /**
+     * Builds a queue configuration.
+     *
+     * @param filter alternating names and values
+     */
     private static String rule(String arn, String event, String... filter) {
         StringBuilder rules = new StringBuilder();
         for (int i = 0; i < filter.length; i += 2) {
@@ -39,7 +43,7 @@ class EventRulesTest {
         assertThat(parse(rule(HOOK, "s3:ObjectRemoved:Delete")).getFirst().wants(EventType.DELETE_MARKER, "a")).isFalse();
     }
 
-    /** Tools compare what they read with what they sent. */
+    /** Tools compare the configuration they read back with the one they sent. */
     @Test
     void whatIsReadIsWhatWasSent() {
         List<EventRule> rules = parse(
@@ -63,7 +67,7 @@ class EventRulesTest {
         refused("<QueueConfiguration><Queue>q</Queue><Events>e</Events></QueueConfiguration>", "cannot contain Events");
     }
 
-    /** Two rules may send the same events, but not to the same target. */
+    /** Two rules may match the same events only if they have different targets. */
     @Test
     void rulesOfATargetDoNotOverlap() {
         String photos = rule(HOOK, "s3:ObjectCreated:*", "prefix", "photos/");

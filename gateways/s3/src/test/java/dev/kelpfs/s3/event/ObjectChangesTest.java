@@ -18,7 +18,7 @@ class ObjectChangesTest {
                 .stream().map(ObjectEvent::type).toList();
     }
 
-    /** A file whose chunks have these ids. */
+    /** Returns a file entry with the given chunk ids. */
     private static Entry file(int bytes, String... chunks) {
         Entry.Builder file = Entry.newBuilder().setName("a.log")
                 .setAttributes(FuseAttributes.newBuilder().setMtime(7).setFileSize(bytes).setFileMode(0600));
@@ -29,7 +29,7 @@ class ObjectChangesTest {
         return file.build();
     }
 
-    /** Some programs note times in seconds. */
+    /** Some clients record timestamps with one-second resolution. */
     @Test
     void whatIsAppendedWithinASecondIsAnEvent() {
         assertThat(events(file(10, "1,1"), file(20, "1,1", "1,2"))).containsExactly(EventType.PUT);

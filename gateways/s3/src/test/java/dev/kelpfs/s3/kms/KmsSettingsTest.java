@@ -28,7 +28,11 @@ class KmsSettingsTest {
     private static final TextFileReader FILES =
             file -> file.toString().equals("/run/token") ? Optional.of("s.1\n") : Optional.empty();
 
-    /** @param settings of the provider {@code bao}, with blanks between them */
+    /**
+     * Parses settings for the provider {@code bao}.
+     *
+     * @param settings space-separated {@code key=value} pairs
+     */
     private static Optional<KmsSettings> settings(String settings) throws ConfigurationException {
         Map<String, String> variables = new HashMap<>();
         variables.put("WEED_KMS_DEFAULT_PROVIDER", "bao");
@@ -89,7 +93,7 @@ class KmsSettingsTest {
         assertThat(keys.find("k2")).isEmpty();
     }
 
-    /** More requests than may wait for the service at once. */
+    /** Sends more requests than are allowed to wait for the KMS concurrently. */
     @Test
     void aSilentServiceIsGivenUp() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());

@@ -51,7 +51,7 @@ class LifecycleRulesTest {
         assertThat(rule.expires(later, NOON.plusSeconds(30))).isTrue();
     }
 
-    /** Clients must send a filter, but SeaweedFS took rules without one. */
+    /** Clients must send a filter, but SeaweedFS accepted rules without one. */
     @Test
     void storedRulesWithoutAFilterAreForAllObjects() {
         byte[] stored = ("<LifecycleConfiguration><Rule><Status>Enabled</Status><Expiration><Days>1</Days></Expiration></Rule>"

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class DeliveryTest {
-    /** Or a gateway would be busy with nothing else while the filer changes nothing. */
+    /** Without a backoff, the gateway would spin while the filer rejects writes. */
     @Test
     void aFilerThatRefusesIsAskedAgainAfterAPause() throws Exception {
         AtomicInteger calls = new AtomicInteger();

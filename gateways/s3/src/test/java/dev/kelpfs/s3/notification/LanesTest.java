@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class LanesTest {
-    /** Time that passes only by sleeping. Nobody sleeps for an hour. */
+    /** A ticker that advances only on sleep. A sleep of an hour or more blocks forever. */
     private static final class Sleeps implements Ticker {
         private final AtomicLong nanos = new AtomicLong();
 
@@ -28,7 +28,10 @@ class LanesTest {
         }
     }
 
-    /** One of several servers behind an address says that the target is gone for good, and the others take messages. */
+    /**
+     * One of several servers behind an address reports the target as permanently gone, while the others accept
+     * messages.
+     */
     @Test
     void aMessageIsSentAgainWhenAnotherOneWasTaken() throws Exception {
         CompletableFuture<Lanes> running = new CompletableFuture<>();
@@ -52,12 +55,12 @@ class LanesTest {
 
             @Override
             public void close() {
-                // Nothing is open.
+                // Nothing to close.
             }
         };
         try (Lanes lanes = new Lanes("hook", target, () -> true, 0, new Sleeps())) {
             running.complete(lanes);
-            // These two keys have different lanes.
+            // These two keys map to different lanes.
             lanes.add("a", "{}", 1);
             lanes.add("b", "{}", 2);
             Await.until("both messages are sent", Await.LONGEST, () -> lanes.count() == 2);

@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class EncodedWordTest {
-    /** Headers have one character for each byte: the text may have been sent in UTF-8 or in Latin-1. */
+    /** Header values are decoded one character per byte; the text may have been sent as UTF-8 or Latin-1. */
     @ParameterizedTest
     @CsvSource({"K\u00c3\u00b6ln, =?UTF-8?B?S8O2bG4=?=", "K\u00f6ln, =?UTF-8?B?S8O2bG4=?=", "plain, plain"})
     void textThatIsNotAsciiIsEncoded(String stored, String sent) {

@@ -8,7 +8,10 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 class CanonicalQueryTest {
-    /** Pieces that meet often enough to be in order, to be there twice, and to be encoded in several ways. */
+    /**
+     * Query fragments, chosen so that random combinations are often sorted, contain duplicates, or use different
+     * encodings.
+     */
     private static final String[] PIECES = {"a", "b", "=", "=", "&", "&", "X-Amz-Signature", "X-Amz-Date", "%2F", "%2f", "/", "+", "%20",
             "%41", "%7E", "~", "%C3%A9", "%FF", "%00", ";", "-", "é"};
     private static final int ROUNDS = 200_000;
@@ -37,7 +40,7 @@ class CanonicalQueryTest {
         assertThat(CanonicalQuery.asSent("X-Amz-Signature=0a")).isEmpty();
     }
 
-    /** As MinIO's clients do when they listen to a bucket. */
+    /** MinIO clients sign this way when they listen for bucket events. */
     @Test
     void valuesOfARepeatedParameterCanBeSignedInTheirOrder() {
         QueryParameters sent = QueryParameters.parse("ping=10&events=b&events=a");

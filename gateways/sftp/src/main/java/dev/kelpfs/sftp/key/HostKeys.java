@@ -28,14 +28,18 @@ import org.apache.sshd.common.NamedResource;
 import org.apache.sshd.common.config.keys.FilePasswordProvider;
 import org.apache.sshd.common.util.security.SecurityUtils;
 
-/** The keys by which clients recognize the server. */
+/** The host keys by which clients identify the server. */
 public final class HostKeys {
     private static final EntryPath FILE = EntryPath.parse("/etc/seaweedfs/sftp/host_keys");
     private static final int MODE = 0600;
 
     private HostKeys() {}
 
-    /** Reads private keys as PEM or in the form of OpenSSH. @throws IOException if there is none; the message names the file */
+    /**
+     * Parses private keys in PEM or OpenSSH format.
+     *
+     * @throws IOException if there are none; the message names the file
+     */
     public static List<KeyPair> parse(String name, String text) throws IOException {
         List<KeyPair> keys = new ArrayList<>();
         try (InputStream in = new ByteArrayInputStream(text.getBytes(UTF_8))) {
@@ -50,8 +54,8 @@ public final class HostKeys {
     }
 
     /**
-     * The keys that the filer keeps for all servers, created at the first start. Each line has the algorithm, the private and the public
-     * key in their encoded forms, as base64.
+     * Returns the keys that the filer stores for all servers, creating them on first startup. Each line holds the
+     * algorithm and the encoded private and public keys in Base64.
      */
     public static List<KeyPair> stored(FileTree files, InstantSource clock) throws IOException {
         try {
@@ -69,7 +73,7 @@ public final class HostKeys {
 
     private static Entry create(FileTree files, long now) throws IOException, GeneralSecurityException {
         StringBuilder text = new StringBuilder();
-        // Some clients know only the second kind.
+        // Some clients support only EC keys.
         for (String algorithm : List.of("Ed25519", "EC")) {
             KeyPair pair = KeyPairGenerator.getInstance(algorithm).generateKeyPair();
             text.append(algorithm).append(' ').append(Base64.getEncoder().encodeToString(pair.getPrivate().getEncoded()))
@@ -79,7 +83,7 @@ public final class HostKeys {
                 .setAttributes(FuseAttributes.newBuilder()
                         .setFileMode(MODE).setMtime(now).setCrtime(now).setCtime(now).setFileSize(text.length())).build();
         return files.change(List.of(FILE), changes -> {
-            // Another server may have created it at the same time.
+            // Another server may have created it concurrently.
             Optional<Entry> other = changes.find(FILE);
             if (other.isPresent()) return other.get();
             changes.put(FILE, created);

@@ -26,15 +26,15 @@ import org.apache.sshd.common.util.security.eddsa.generic.GenericOpenSSHEd25519P
 import org.apache.sshd.common.util.security.eddsa.generic.GenericSignatureEd25519;
 
 /**
- * Keys of the kind {@code ssh-ed25519} with the JDK's own cryptography. The SSH library has them only with another library, and without it
- * leaves them out silently.
+ * Supports {@code ssh-ed25519} keys using the JDK's own cryptography. The SSH library otherwise needs an extra
+ * dependency for them, and silently skips them without it.
  *
  * <p>Source: RFC 8410 for the encoded forms, RFC 8709 for SSH.
  */
 final class JdkEd25519 implements EdDSASupport<EdECPublicKey, EdECPrivateKey> {
     private static final String ALGORITHM = "Ed25519";
     private static final int KEY_BYTES = 32;
-    /** What stands before the 32 bytes of a public key in its encoded form. */
+    /** The prefix that precedes the 32 key bytes in an encoded public key. */
     private static final byte[] PUBLIC_PREFIX = HexFormat.of().parseHex("302a300506032b6570032100");
 
     @Override
@@ -77,7 +77,10 @@ final class JdkEd25519 implements EdDSASupport<EdECPublicKey, EdECPrivateKey> {
         return one instanceof EdECPrivateKey && other instanceof EdECPrivateKey && Arrays.equals(one.getEncoded(), other.getEncoded());
     }
 
-    /** The JDK computes a public key only while it generates a pair, so it gets the known private key as its random bytes. */
+    /**
+     * Derives the public key. The JDK computes one only when generating a pair, so the known private key is supplied as
+     * its random input.
+     */
     @Override
     public EdECPublicKey recoverEDDSAPublicKey(PrivateKey key) throws GeneralSecurityException {
         byte[] seed = getPrivateKeyData((EdECPrivateKey) key);

@@ -7,7 +7,7 @@ import org.apache.sshd.common.util.security.AbstractSecurityProviderRegistrar;
 import org.apache.sshd.common.util.security.SecurityUtils;
 import org.apache.sshd.common.util.security.eddsa.generic.EdDSASupport;
 
-/** Tells the SSH library that the JDK has Ed25519. */
+/** Registers the JDK's Ed25519 support with the SSH library. */
 public final class JdkKeys extends AbstractSecurityProviderRegistrar {
     private static final String PROVIDER = "SunEC";
 
@@ -15,7 +15,7 @@ public final class JdkKeys extends AbstractSecurityProviderRegistrar {
         super(SecurityUtils.EDDSA);
     }
 
-    /** Must run before any other class of the library is used, because they ask once. */
+    /** Registers the provider. Must run before any other library class is used, because they check only once. */
     public static void register() {
         if (!SecurityUtils.isProviderRegistered(SecurityUtils.EDDSA)) SecurityUtils.registerSecurityProvider(new JdkKeys());
     }
@@ -30,7 +30,7 @@ public final class JdkKeys extends AbstractSecurityProviderRegistrar {
         return getSecurityProvider() != null;
     }
 
-    /** The library finds everything else by itself. */
+    /** The library discovers everything else automatically. */
     @Override
     public String getDefaultSecurityEntitySupportValue(Class<?> entityType) {
         return "";

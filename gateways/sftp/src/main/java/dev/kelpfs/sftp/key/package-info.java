@@ -1,4 +1,4 @@
-/** Keys of the server and of users. */
+/** Host and user keys. */
 @NullMarked
 package dev.kelpfs.sftp.key;
 

@@ -9,13 +9,17 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Translates a new value of an attribute, by the names that the SSH library uses. Pure. */
+/** Converts an attribute change, named as in the SSH library, into an entry update. Stateless. */
 final class AttributeChange {
     private static final int PERMISSIONS = 0777;
 
     private AttributeChange() {}
 
-    /** @throws IllegalArgumentException if this attribute cannot be set */
+    /**
+     * Returns the update for an attribute.
+     *
+     * @throws IllegalArgumentException if the attribute cannot be set
+     */
     static UnaryOperator<FuseAttributes.Builder> of(String name, Object value) {
         return switch (name) {
             case "permissions" -> {
@@ -52,7 +56,7 @@ final class AttributeChange {
         return permissions;
     }
 
-    /** Owners are numbers, because the filer knows no names. */
+    /** Parses an owner or group, which must be numeric because the filer stores no names. */
     private static int number(Object value) {
         return value instanceof Number number ? number.intValue()
                 : Integer.parseUnsignedInt(value instanceof Principal principal ? principal.getName() : String.valueOf(value));

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files that a session has open. All its handles of one file share what was written. An upload that the client does not complete never
- * becomes the file: what came of it is kept beside it, with {@code .part} after its name. Safe for all threads.
+ * The open files of a session. All of its handles to one file share the written data. An upload that the client does
+ * not complete never becomes the file; the received data is saved next to it with a {@code .part} suffix. Thread-safe.
  */
 final class FileHandles {
     private static final Logger LOG = LoggerFactory.getLogger(FileHandles.class);
@@ -32,7 +32,7 @@ final class FileHandles {
     private final Set<Handle> handles = new HashSet<>();
     private boolean isInterrupted;
 
-    /** Makes the open file if the session has none of this path. */
+    /** Opens the file if the session does not already have this path open. */
     @FunctionalInterface
     interface Opener {
         OpenFile open() throws IOException;
@@ -43,7 +43,7 @@ final class FileHandles {
         int handles;
         int writers;
         boolean isDeleted;
-        /** Whether the entry is empty, and only keeps the name for this session. */
+        /** Whether the entry is an empty placeholder that reserves the name for this session. */
         boolean isReserved;
 
         Shared(OpenFile file) {
@@ -51,7 +51,7 @@ final class FileHandles {
         }
     }
 
-    /** One handle of a client. */
+    /** A client's file handle. */
     final class Handle {
         private final Shared shared;
         private final boolean writes;
@@ -69,16 +69,20 @@ final class FileHandles {
             shared.isReserved = true;
         }
 
-        /** Makes the written data visible to others. */
+        /** Makes the written data visible to other clients. */
         void commit() throws IOException {
-            // Not while the file is deleted or moved.
+            // Must not run concurrently with a delete or rename.
             synchronized (FileHandles.this) {
                 if (!shared.isDeleted) shared.file.commit();
                 shared.isReserved = false;
             }
         }
 
-        /** @param isComplete whether the client has sent everything */
+        /**
+         * Closes the handle.
+         *
+         * @param isComplete whether the client has sent all data
+         */
         void close(boolean isComplete) throws IOException {
             closeByClient(this, isComplete);
         }
@@ -91,7 +95,8 @@ final class FileHandles {
     synchronized Handle open(EntryPath path, boolean writes, Opener opener) throws IOException {
         Shared shared = byPath.get(path);
         if (shared != null && !shared.file.isChanged()) {
-            // Others may have changed, replaced or deleted it since this session opened it. Who reads it goes on with the old content.
+            // Another client may have changed, replaced or deleted it since this session opened it. Existing readers
+            // keep the old content.
             Optional<Entry> now = files.find(path);
             if (now.isPresent() && (shared.writers > 0 || shared.file.isAt(now.get()))) {
                 shared.file.refresh(now.get());
@@ -111,7 +116,10 @@ final class FileHandles {
         return handle;
     }
 
-    /** Does nothing after {@link #interrupt}, because {@link #close()} looks after all handles then. */
+    /**
+     * Closes a handle at the client's request. Does nothing after {@link #interrupt}, because {@link #close()} then
+     * handles all of them.
+     */
     private synchronized void closeByClient(Handle handle, boolean isComplete) throws IOException {
         if (!isInterrupted) close(handle, isComplete);
     }
@@ -126,18 +134,18 @@ final class FileHandles {
             if (handle.writes && isComplete) handle.commit();
             else if (isLast && shared.file.isChanged() && !shared.isDeleted) keepPart(shared);
         } catch (IOException failed) {
-            // Some clients do not look at the answer to a close.
+            // Log it, because some clients ignore the response to a close.
             LOG.warn("failed to store the writes to {}: {}", shared.file.path(), failed.getMessage());
             throw failed;
         } finally {
-            // Another handle tries again, with what was written by all.
+            // If another handle remains, it retries with the data from all handles.
             if (isLast) shared.file.discard();
         }
     }
 
     private void keepPart(Shared shared) throws IOException {
         OpenFile file = shared.file;
-        // Requests that were answered have changed a file that was there, as on any disk.
+        // As on a local disk, acknowledged writes to an existing file take effect.
         if (!file.isWhollyNew()) {
             file.commit();
             return;
@@ -155,12 +163,12 @@ final class FileHandles {
         file.commitAs(part);
     }
 
-    /** The entry of a file with changes that others do not see. */
+    /** Returns the entry of a file that has uncommitted changes. */
     synchronized Optional<Entry> find(EntryPath path) {
         return Optional.ofNullable(byPath.get(path)).map(shared -> shared.file).filter(OpenFile::isChanged).map(OpenFile::entry);
     }
 
-    /** Adds new files to the listing of a directory, and puts changed ones in place of the old. */
+    /** Overlays a directory listing with this session's new and modified files. */
     synchronized List<Entry> addTo(EntryPath directory, List<Entry> listed) {
         Map<String, Entry> changed = new HashMap<>();
         byPath.forEach((path, shared) -> {
@@ -176,7 +184,11 @@ final class FileHandles {
         return all;
     }
 
-    /** Changes attributes of a file that has other changes. @return false if there is none */
+    /**
+     * Changes the attributes of a file that this session has open.
+     *
+     * @return false if it is not open
+     */
     synchronized boolean change(EntryPath path, UnaryOperator<FuseAttributes.Builder> change) throws IOException {
         Shared shared = byPath.get(path);
         if (shared == null) return false;
@@ -186,31 +198,31 @@ final class FileHandles {
         return true;
     }
 
-    /** A change of names at the filer. */
+    /** A namespace operation on the filer. */
     @FunctionalInterface
     interface Change {
         void run() throws IOException;
     }
 
-    /** Deletes a file or directory. Nothing of it is stored meanwhile, nor after that. */
+    /** Deletes a file or directory. None of its pending writes are stored during or after the deletion. */
     synchronized void delete(EntryPath path, Change deletion) throws IOException {
         deletion.run();
         deleted(path);
     }
 
-    /** Whether there are files below a directory that others do not see yet. */
+    /** Returns whether any file under a directory has uncommitted changes. */
     synchronized boolean hasChangedBelow(EntryPath directory) {
         return byPath.entrySet().stream().anyMatch(each -> each.getKey().isBelow(directory) && each.getValue().file.isChanged());
     }
 
-    /** Moves a file or directory over another one, or to a free place. Nothing of both is stored meanwhile. */
+    /** Moves a file or directory, replacing the target if it exists. Neither is committed during the move. */
     synchronized void move(EntryPath from, EntryPath to, Change move) throws IOException {
         move.run();
         deleted(to);
         moved(from, to);
     }
 
-    /** What is written to a deleted file is never stored. */
+    /** Marks open files as deleted, so that writes to them are never stored. */
     private void deleted(EntryPath path) {
         byPath.entrySet().removeIf(each -> {
             boolean isGone = each.getKey().equals(path) || each.getKey().isBelow(path);
@@ -235,14 +247,18 @@ final class FileHandles {
         }
     }
 
-    /** Ignores the client from now on. @return whether it has left files open, so that {@link #close()} must follow */
+    /**
+     * Ignores the client from now on.
+     *
+     * @return whether it left files open, in which case {@link #close()} must be called
+     */
     synchronized boolean interrupt() {
         boolean isFirst = !isInterrupted;
         isInterrupted = true;
         return isFirst && !handles.isEmpty();
     }
 
-    /** Closes what the client has left open. */
+    /** Closes the handles that the client left open. */
     synchronized void close() {
         for (Handle handle : List.copyOf(handles)) {
             try {

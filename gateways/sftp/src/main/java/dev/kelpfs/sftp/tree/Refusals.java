@@ -9,13 +9,13 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
 /**
- * Translates refusals of the servers into those of {@code java.nio.file}, of which the SSH library knows the codes. Their texts say what
- * the user can do, without addresses of servers and paths outside of the user's home. Pure.
+ * Translates server errors into {@code java.nio.file} exceptions, which the SSH library maps to status codes. The
+ * messages tell the user what to do, without revealing server addresses or paths outside the user's home. Stateless.
  */
 public final class Refusals {
     private Refusals() {}
 
-    /** The refusal that made a request fail, with its reason; else the failure itself. */
+    /** Returns the translated server error that caused a failure, or the failure itself if there is none. */
     public static Throwable find(Throwable failure) {
         for (Throwable each = failure; each != null; each = each.getCause()) {
             if (each instanceof FilerException refused) return translate("", refused);
@@ -24,12 +24,16 @@ public final class Refusals {
         return failure;
     }
 
-    /** Whether the user is told everything. If not, the log has to say what the servers said. */
+    /** Returns whether the message fully explains the failure. If not, the server's error must be logged. */
     public static boolean isExplained(Throwable failure) {
         return failure instanceof FileSystemException && failure.getCause() == null;
     }
 
-    /** @param path as the user sees it; may be empty */
+    /**
+     * Translates a filer error.
+     *
+     * @param path the path as the user sees it; may be empty
+     */
     public static FileSystemException translate(String path, FilerException refused) {
         return switch (refused.reason()) {
             case NOT_FOUND -> new NoSuchFileException(path);

@@ -32,8 +32,8 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * The files that a user sees in one session, with the permissions of the user. Files that the session writes appear to it at once, and to
- * others when they are closed. Safe for all threads.
+ * A user's view of the files in one session, subject to the user's permissions. Writes are visible to the session
+ * immediately, and to other clients on close. Thread-safe.
  */
 public final class SessionFiles {
     private static final int FILE_MODE = 0644;
@@ -58,7 +58,7 @@ public final class SessionFiles {
         this.links = new SymbolicLinks(user.home(), this::find);
     }
 
-    /** Creates the home of the user if it is missing, with permissions for nobody else. */
+    /** Creates the user's home directory with owner-only permissions if it does not exist. */
     public void provideHome() throws IOException {
         EntryPath home = user.home();
         if (home.isRoot() || files.find(home).isPresent()) return;
@@ -70,7 +70,11 @@ public final class SessionFiles {
         });
     }
 
-    /** The path at the filer. @param path as the user sees it */
+    /**
+     * Converts a user-visible path to a filer path.
+     *
+     * @param path the path as the user sees it
+     */
     EntryPath at(String path) {
         if (path.equals("/")) return user.home();
         return TreePath.parse(user.home().isRoot() ? path : user.home() + path);
@@ -89,7 +93,7 @@ public final class SessionFiles {
         if (!user.rights().allowNewPath(from, to)) throw denied(from);
     }
 
-    /** The same for each file below a directory. */
+    /** Checks that every file under a directory may be moved. */
     private void requireMovable(EntryPath from, EntryPath to) throws IOException {
         List<Entry> children = new ArrayList<>();
         files.list(from, NameRange.ALL, children::add);
@@ -114,7 +118,11 @@ public final class SessionFiles {
         return path.toString().substring(user.home().toString().length());
     }
 
-    /** @throws NoSuchFileException if there is no such entry */
+    /**
+     * Returns the entry at a path.
+     *
+     * @throws NoSuchFileException if it does not exist
+     */
     Entry attributes(EntryPath path, boolean followsLinks) throws IOException {
         Place place = links.resolve(path, followsLinks);
         require(Use.SEE, place.path());
@@ -141,7 +149,11 @@ public final class SessionFiles {
         return open.addTo(directory, entries);
     }
 
-    /** Opens a file for a client. @param mode permissions of a new file; -1 for the usual ones */
+    /**
+     * Opens a file for a client.
+     *
+     * @param mode the permissions for a new file; -1 for the default
+     */
     TreeChannel open(EntryPath path, Set<? extends OpenOption> options, int mode) throws IOException {
         Place place = links.resolve(path, true);
         EntryPath at = place.path();
@@ -159,7 +171,7 @@ public final class SessionFiles {
         }
         requireDirectory(place);
         FuseAttributes attributes = newAttributes(mode < 0 ? FILE_MODE : mode & PERMISSIONS).build();
-        // The name is taken at once, because that is what the client asks for.
+        // Reserve the name immediately, as an exclusive create requires.
         if (isExclusive) found = Optional.of(put(at, Entry.newBuilder().setName(at.name()).setAttributes(attributes).build(), true));
         Optional<Entry> entry = found;
         FileHandles.Handle handle = open.open(at, writes, () -> entry.isPresent()
@@ -211,7 +223,7 @@ public final class SessionFiles {
                 .setAttributes(newAttributes(EntryMode.SYMLINK | 0777).setSymlinkTarget(target)).build(), true);
     }
 
-    /** Gives a file one more name. */
+    /** Creates a hard link. */
     void makeHardLink(EntryPath path, EntryPath existing) throws IOException {
         Place place = links.resolve(path, false);
         EntryPath at = place.path();
@@ -265,7 +277,7 @@ public final class SessionFiles {
         if (source.entry().isEmpty()) throw new NoSuchFileException(shown(path));
         if (!replaces && target.entry().isPresent()) throw new FileAlreadyExistsException(shown(newPath));
         requireDirectory(target);
-        // Clients rename a file right after they have written it, and before the server has heard that it is closed.
+        // Clients rename a file right after writing it, before the server has received the close.
         open.commitBelow(from);
         open.move(from, to, () -> translated(to, () -> {
             files.rename(from, to);
@@ -273,7 +285,7 @@ public final class SessionFiles {
         }));
     }
 
-    /** Changes attributes such as mode and times. */
+    /** Changes attributes such as the mode and timestamps. */
     void change(EntryPath path, boolean followsLinks, UnaryOperator<FuseAttributes.Builder> change) throws IOException {
         EntryPath at = links.resolve(path, followsLinks).path();
         require(Use.WRITE, at);
@@ -292,15 +304,15 @@ public final class SessionFiles {
     }
 
     /**
-     * Ends the session: what the client has not closed is an interrupted upload.
+     * Ends the session. Any file that the client left open is an interrupted upload.
      *
-     * @param threads keep what has come of it, because the library interrupts the thread of a session that ends
+     * @param threads saves the partial uploads, because the library interrupts the thread of an ending session
      */
     public void end(Executor threads) {
         if (open.interrupt()) threads.execute(open::close);
     }
 
-    /** Work that the filer may refuse. */
+    /** An operation that the filer may reject. */
     @FunctionalInterface
     private interface Work<T> {
         T run() throws IOException;

@@ -9,7 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/** Follows symbolic links. Their targets are paths below the user's home directory, so no link leads out of it. */
+/** Resolves symbolic links. Targets are interpreted relative to the user's home directory, so no link can escape it. */
 record SymbolicLinks(EntryPath home, Lookup lookup) {
     private static final int MOST = 32;
 
@@ -24,14 +24,18 @@ record SymbolicLinks(EntryPath home, Lookup lookup) {
     }
 
     /**
-     * Where a path leads.
+     * The result of resolving a path.
      *
-     * @param path without links; what does not exist keeps its name
-     * @param hasDirectory whether the directory of the path exists
+     * @param path the path without links; nonexistent components keep their names
+     * @param hasDirectory whether the parent directory exists
      */
     record Place(EntryPath path, Optional<Entry> entry, boolean hasDirectory) {}
 
-    /** @param followsLast whether the last name may be a link, too */
+    /**
+     * Resolves a path.
+     *
+     * @param followsLast whether to follow a link in the last component too
+     */
     Place resolve(EntryPath path, boolean followsLast) throws IOException {
         EntryPath at = path;
         for (int followed = 0; followed < MOST; followed++) {
@@ -51,7 +55,7 @@ record SymbolicLinks(EntryPath home, Lookup lookup) {
         throw new FileSystemLoopException(path.toString());
     }
 
-    /** The path behind the first directory of this one that is a link; empty if there is none. */
+    /** Resolves the first ancestor directory that is a link; returns empty if there is none. */
     private Optional<EntryPath> behindDirectory(EntryPath path) throws IOException {
         Deque<EntryPath> above = new ArrayDeque<>();
         for (EntryPath at = path.parent(); at.isBelow(home); at = at.parent()) above.push(at);

@@ -15,12 +15,16 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The attributes of an entry, as the SSH library wants them. */
+/** An entry's attributes in the form that the SSH library expects. */
 record TreeAttributes(Entry entry) implements PosixFileAttributes {
     private static final PosixFilePermission[] BY_BIT = PosixFilePermission.values();
     private static final int HIGHEST_BIT = 8;
 
-    /** @param mode whose low nine bits are the permissions; the first constant stands for the highest of them */
+    /**
+     * Converts a mode to permissions.
+     *
+     * @param mode a mode whose low nine bits are the permissions; the first enum constant maps to the highest bit
+     */
     private static Set<PosixFilePermission> permissions(int mode) {
         Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
         for (PosixFilePermission each : BY_BIT) {
@@ -41,7 +45,7 @@ record TreeAttributes(Entry entry) implements PosixFileAttributes {
         return FileTime.from(Instant.ofEpochSecond(seconds, nanos));
     }
 
-    /** All of them by the names that the library uses. */
+    /** Returns all attributes, keyed by the SSH library's names. */
     NavigableMap<String, Object> byName() {
         NavigableMap<String, Object> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         all.put("size", size());

@@ -9,7 +9,7 @@ import java.nio.channels.NonWritableChannelException;
 import java.nio.channels.SeekableByteChannel;
 import java.util.NavigableMap;
 
-/** An open file of a session. */
+/** An open file in a session. */
 public final class TreeChannel implements SeekableByteChannel {
     private final Handle handle;
     private final boolean reads;
@@ -34,7 +34,7 @@ public final class TreeChannel implements SeekableByteChannel {
         byte[] bytes = target.hasArray() ? target.array() : new byte[target.remaining()];
         int from = target.hasArray() ? target.arrayOffset() + target.position() : 0;
         int count = 0;
-        // Clients take a short answer for the end of the file.
+        // Clients treat a short read as the end of the file.
         while (count < target.remaining()) {
             int got = handle.file().read(bytes, from + count, target.remaining() - count, position + count);
             if (got < 0) break;
@@ -80,7 +80,7 @@ public final class TreeChannel implements SeekableByteChannel {
         return handle.file().size();
     }
 
-    /** Only shortens, as the interface says. */
+    /** Truncates the file. Never extends it, as the interface specifies. */
     @Override
     public synchronized TreeChannel truncate(long bytes) throws IOException {
         if (bytes < size()) resize(bytes);
@@ -88,20 +88,24 @@ public final class TreeChannel implements SeekableByteChannel {
         return this;
     }
 
-    /** Shortens the file, or makes it longer by zeros. */
+    /** Truncates the file or extends it with zeros. */
     void resize(long bytes) throws IOException {
         if (!writes) throw new NonWritableChannelException();
         handle.file().truncate(bytes);
     }
 
-    /** Changes an attribute of the open file, whatever its path is by now. @param name as the SSH library uses it */
+    /**
+     * Changes an attribute of the open file, even if it has been renamed.
+     *
+     * @param name the attribute name used by the SSH library
+     */
     public void change(String name, Object value) throws IOException {
         if (!writes) throw new NonWritableChannelException();
         if (name.equals("size")) resize(((Number) value).longValue());
         else handle.file().change(AttributeChange.of(name, value));
     }
 
-    /** Attributes of the open file by the names that the SSH library uses. */
+    /** Returns the open file's attributes, keyed by the SSH library's names. */
     public NavigableMap<String, Object> attributes() {
         return new TreeAttributes(handle.file().entry()).byName();
     }
@@ -110,12 +114,12 @@ public final class TreeChannel implements SeekableByteChannel {
         return writes;
     }
 
-    /** Stores the written data at the volume servers, and makes it visible to others. */
+    /** Uploads the written data to the volume servers and makes it visible to other clients. */
     public void sync() throws IOException {
         if (writes) handle.commit();
     }
 
-    /** Says that the client did not send everything, so that the file must not take the place of another one. */
+    /** Marks the upload as incomplete, so that it does not replace an existing file. */
     public synchronized void interrupt() {
         isComplete = false;
     }

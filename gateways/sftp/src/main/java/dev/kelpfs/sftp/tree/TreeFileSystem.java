@@ -16,13 +16,17 @@ import java.util.concurrent.Executor;
 import org.apache.sshd.common.file.util.BaseFileSystem;
 import org.jspecify.annotations.Nullable;
 
-/** The files of one session, as the SSH library wants them. */
+/** A session's files, as the file system that the SSH library expects. */
 public final class TreeFileSystem extends BaseFileSystem<TreePath> {
     private final SessionFiles files;
     private final Executor threads;
     private volatile boolean isOpen = true;
 
-    /** @param threads for work that goes on after the session */
+    /**
+     * Creates a file system.
+     *
+     * @param threads runs work that outlives the session
+     */
     public TreeFileSystem(SessionFiles files, Executor threads) {
         super(new TreeProvider());
         this.files = files;
@@ -45,12 +49,12 @@ public final class TreeFileSystem extends BaseFileSystem<TreePath> {
         return new TreePath(this, child.isAbsolute() ? "/" : null, names, entry);
     }
 
-    /** All attributes by the names that the SSH library uses. */
+    /** Returns all attributes, keyed by the SSH library's names. */
     public static NavigableMap<String, Object> attributes(Path path, LinkOption... options) throws IOException {
         return TreeProvider.attributes(path, TreeProvider.follows(options)).byName();
     }
 
-    /** Ends the session: what was not closed by the client is an interrupted upload. */
+    /** Ends the session. Any file that the client left open is an interrupted upload. */
     @Override
     public void close() {
         isOpen = false;
@@ -67,7 +71,7 @@ public final class TreeFileSystem extends BaseFileSystem<TreePath> {
         return Set.of("basic", "posix", "owner");
     }
 
-    /** A user or group by its number, which is all that the filer knows. */
+    /** A user or group identified by number, which is all that the filer stores. */
     record NumberedPrincipal(int number) implements GroupPrincipal {
         @Override
         public String getName() {

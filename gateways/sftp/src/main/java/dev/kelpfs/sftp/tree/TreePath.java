@@ -12,9 +12,9 @@ import java.util.Optional;
 import org.apache.sshd.common.file.util.BasePath;
 import org.jspecify.annotations.Nullable;
 
-/** A path as a user sees it: the home is {@code /}. */
+/** A path as the user sees it, with the home directory as {@code /}. */
 final class TreePath extends BasePath<TreePath, TreeFileSystem> {
-    /** The entry from a listing, so that it is not looked up again at once. */
+    /** The entry from a listing, cached to avoid an immediate second lookup. */
     private final @Nullable Entry listed;
 
     TreePath(TreeFileSystem system, @Nullable String root, List<String> names, @Nullable Entry listed) {
@@ -43,7 +43,7 @@ final class TreePath extends BasePath<TreePath, TreeFileSystem> {
         return Optional.ofNullable(listed);
     }
 
-    /** The path at the filer. */
+    /** Returns the corresponding filer path. */
     EntryPath entryPath() {
         return getFileSystem().files().at(toAbsolutePath().normalize().toString());
     }

@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Passes the operations of {@code java.nio.file} on to the files of a session. */
+/** Delegates {@code java.nio.file} operations to a session's files. */
 final class TreeProvider extends FileSystemProvider {
     private static SessionFiles files(Path path) {
         return ((TreePath) path).getFileSystem().files();
@@ -91,7 +91,7 @@ final class TreeProvider extends FileSystemProvider {
 
             @Override
             public void close() {
-                // The listing is in memory.
+                // Nothing to release; the listing is in memory.
             }
         };
     }
@@ -121,7 +121,7 @@ final class TreeProvider extends FileSystemProvider {
         files(path).delete(((TreePath) path).entryPath());
     }
 
-    /** Copies one file, or makes a directory. */
+    /** Copies a single file, or creates an empty directory if the source is one. */
     @Override
     public void copy(Path source, Path target, CopyOption... options) throws IOException {
         if (attributes(source, true).isDirectory()) {

@@ -1,6 +1,6 @@
 /**
- * The file tree of a session for the SSH library, which works with {@code java.nio.file}. Start at
- * {@link dev.kelpfs.sftp.tree.SessionFiles}; the other classes translate.
+ * A session's file tree for the SSH library, which uses {@code java.nio.file}. Start at
+ * {@link dev.kelpfs.sftp.tree.SessionFiles}; the other classes are adapters.
  */
 @NullMarked
 package dev.kelpfs.sftp.tree;

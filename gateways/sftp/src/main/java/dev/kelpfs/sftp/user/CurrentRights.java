@@ -5,9 +5,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The rights that a user has now. A session can last for days, and who has lost a key or a right meanwhile must not keep it until the end.
+ * A user's current permissions, looked up on every check. A session can last for days, and a revoked key or permission
+ * must take effect before it ends.
  *
- * @param now empty if there is no such user any more
+ * @param now supplies the permissions, or empty if the user no longer exists
  */
 record CurrentRights(Supplier<Optional<FileRights>> now) implements FileRights {
     @Override

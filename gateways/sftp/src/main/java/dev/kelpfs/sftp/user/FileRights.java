@@ -2,11 +2,11 @@ package dev.kelpfs.sftp.user;
 
 import dev.kelpfs.entry.EntryPath;
 
-/** What a user may do with files of the filer. */
+/** A user's permissions on filer files. */
 public interface FileRights {
-    /** What is done. */
+    /** A file operation. */
     enum Use {
-        /** See that it exists, and its attributes. */
+        /** Check that a file exists and read its attributes. */
         SEE,
         LIST,
         READ,
@@ -17,17 +17,23 @@ public interface FileRights {
 
     boolean allow(Use use, EntryPath path);
 
-    /** The same for a directory with everything in it, as far as {@link #isByFile} does not say that each file must be asked for. */
+    /**
+     * Like {@link #allow}, but for a whole directory tree. If {@link #needsPerFileCheck} returns true, each file must
+     * still be checked individually.
+     */
     default boolean allowTree(Use use, EntryPath path) {
         return allow(use, path);
     }
 
-    /** Whether content may get another path: what the user cannot read must not come to where it can. */
+    /**
+     * Returns whether content may be moved or linked to a new path. Content that the user cannot read must not end up
+     * where the user can.
+     */
     default boolean allowNewPath(EntryPath from, EntryPath to) {
         return !allow(Use.READ, to) || allowTree(Use.READ, from);
     }
 
-    /** Whether policies may give two files of a directory different rights. */
+    /** Returns whether policies can give files in the same directory different permissions. */
     default boolean isByFile(EntryPath directory) {
         return false;
     }

@@ -4,7 +4,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.SecretDirectories;
 import dev.kelpfs.identity.files.FileAccess;
 
-/** The rights of a user of the S3 gateway. Immutable. */
+/** The permissions of an S3 gateway identity. Immutable. */
 record IdentityRights(FileAccess access, FileAccess.Caller caller) implements FileRights {
     @Override
     public boolean allow(Use use, EntryPath path) {
@@ -22,7 +22,10 @@ record IdentityRights(FileAccess access, FileAccess.Caller caller) implements Fi
         return allow(use, path) && (SecretDirectories.below(path).isEmpty() || caller.identity().isAdministrator());
     }
 
-    /** What moves beside the buckets becomes one. */
+    /**
+     * Also requires permission to create a directory, because anything moved into the buckets directory becomes a
+     * bucket.
+     */
     @Override
     public boolean allowNewPath(EntryPath from, EntryPath to) {
         return allow(Use.MAKE_DIRECTORY, to) && FileRights.super.allowNewPath(from, to);

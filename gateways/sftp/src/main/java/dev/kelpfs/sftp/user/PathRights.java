@@ -10,13 +10,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Permissions of a user by directory; those of the deepest one hold. Without any, the user may do everything, except with the directories
- * that have keys. Pure.
+ * A user's permissions by directory; the deepest matching directory applies. A user with none configured may access
+ * everything except the directories that contain keys. Immutable.
  *
  * <p>Source: docs/sftp.md, Users.
  */
 record PathRights(Map<EntryPath, Set<FileRights.Use>> byDirectory) implements FileRights {
-    /** @throws IllegalArgumentException for an unknown permission or path */
+    /**
+     * Parses the permissions in a users file.
+     *
+     * @throws IllegalArgumentException for an unknown permission or an invalid path
+     */
     static PathRights parse(Map<String, List<String>> permissions) {
         Map<EntryPath, Set<Use>> parsed = new TreeMap<>();
         permissions.forEach((path, names) -> {

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks logins: of the users in a file, and of identities of the S3 gateway, with the access key as the name and the secret key as the
- * password. Safe for all threads.
+ * Authenticates users from the users file, and S3 gateway identities, which log in with the access key as the name and
+ * the secret key as the password. Thread-safe.
  */
 public final class SftpUsers {
     private static final Logger LOG = LoggerFactory.getLogger(SftpUsers.class);
@@ -32,10 +32,15 @@ public final class SftpUsers {
     private final FileAccess access;
     private volatile UsersFile file;
 
-    /** Reads the file of users. */
+    /** Reads the users file. */
     @FunctionalInterface
     public interface Source {
-        /** @throws IOException if it cannot be read @throws IllegalArgumentException if it is invalid */
+        /**
+         * Reads and parses the file.
+         *
+         * @throws IOException if it cannot be read
+         * @throws IllegalArgumentException if it is invalid
+         */
         UsersFile read() throws IOException;
     }
 
@@ -46,7 +51,11 @@ public final class SftpUsers {
         this.access = access;
     }
 
-    /** @throws IOException if the file cannot be used; the message says why */
+    /**
+     * Loads the users.
+     *
+     * @throws IOException if the file is unusable; the message gives the reason
+     */
     public static SftpUsers open(Source source, StoredIdentities identities, FileAccess access) throws IOException {
         try {
             return new SftpUsers(source, source.read(), identities, access);
@@ -55,7 +64,7 @@ public final class SftpUsers {
         }
     }
 
-    /** Reads the file again. If it is invalid, the old users stay. */
+    /** Reloads the file, keeping the previous users if it is invalid. */
     public void reload() {
         try {
             file = source.read();
@@ -64,7 +73,11 @@ public final class SftpUsers {
         }
     }
 
-    /** @param address of the client, for policies */
+    /**
+     * Authenticates a user by password.
+     *
+     * @param address the client's address, for policy conditions
+     */
     public Optional<SftpUser> byPassword(String name, String password, String address) {
         Optional<UsersFile.Account> account = file.find(name);
         if (account.isPresent()) return account.filter(found -> isPassword(found.password(), password)).map(this::user);
@@ -85,16 +98,24 @@ public final class SftpUsers {
                 new CurrentRights(() -> file.find(user.name()).map(now -> now.user().rights())));
     }
 
-    /** @param stored plain text or a bcrypt hash */
+    /**
+     * Returns whether a password matches.
+     *
+     * @param stored the plaintext password or a bcrypt hash
+     */
     private static boolean isPassword(String stored, String given) {
         if (stored.isEmpty()) return false;
         if (!stored.matches("\\$2[aby]\\$[0-9]{2}\\$.{53}")) return MessageDigest.isEqual(stored.getBytes(UTF_8), given.getBytes(UTF_8));
-        // The letter names the program that made the hash; the algorithm is the same.
+        // The letter identifies the implementation that produced the hash; the algorithm is the same.
         String hash = "$2a" + stored.substring(3);
         return MessageDigest.isEqual(hash.getBytes(UTF_8), BCrypt.hashpw(given, hash).getBytes(UTF_8));
     }
 
-    /** @param key whose private part the client has proven to have */
+    /**
+     * Authenticates a user by public key.
+     *
+     * @param key a key whose private half the client has proven that it holds
+     */
     public Optional<SftpUser> byKey(String name, PublicKey key) {
         return file.find(name)
                 .filter(account -> account.keys().stream().anyMatch(line -> isKey(name, line, key))).map(this::user);
@@ -110,7 +131,7 @@ public final class SftpUsers {
         }
     }
 
-    /** The user of a certificate that was verified. */
+    /** Returns the user for a verified certificate. */
     public Optional<SftpUser> byCertificate(String name) {
         return file.find(name).map(this::user);
     }

@@ -13,22 +13,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The users of a JSON file: a list of objects with {@code Username}, {@code Password}, {@code PublicKeys}, {@code HomeDir},
- * {@code Permissions}, {@code Uid} and {@code Gid}. Immutable.
+ * The users in a JSON file: a list of objects with {@code Username}, {@code Password}, {@code PublicKeys},
+ * {@code HomeDir}, {@code Permissions}, {@code Uid} and {@code Gid}. Immutable.
  *
  * <p>Source: docs/sftp.md, Users.
  */
 public final class UsersFile {
-    /** Parent of the home directories of users for whom none is given. */
+    /** Parent of the default home directories. */
     private static final EntryPath HOMES = EntryPath.parse("/home");
 
     private final Map<String, Account> accounts;
 
     /**
-     * A user with what proves who it is.
+     * A user and its credentials.
      *
-     * @param password in plain text, or as a bcrypt hash; empty if the user has none
-     * @param keys lines as in {@code authorized_keys}
+     * @param password the plaintext password or a bcrypt hash; empty if the user has none
+     * @param keys lines in {@code authorized_keys} format
      */
     public record Account(SftpUser user, String password, List<String> keys) {}
 
@@ -36,7 +36,11 @@ public final class UsersFile {
         this.accounts = Map.copyOf(accounts);
     }
 
-    /** @throws IllegalArgumentException if the file is invalid; the message says where */
+    /**
+     * Parses a users file.
+     *
+     * @throws IllegalArgumentException if it is invalid; the message identifies the problem
+     */
     public static UsersFile parse(String json) {
         ListValue.Builder list = ListValue.newBuilder();
         try {

@@ -1,4 +1,4 @@
-/** Users and what they may do. Start at {@link dev.kelpfs.sftp.user.SftpUsers}. */
+/** Users and their permissions. Start at {@link dev.kelpfs.sftp.user.SftpUsers}. */
 @NullMarked
 package dev.kelpfs.sftp.user;
 

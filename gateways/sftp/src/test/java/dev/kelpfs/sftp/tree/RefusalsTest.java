@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class RefusalsTest {
     private static final String INTERNAL = "/home/eve and the database at 10.0.0.3:5432";
 
-    /** Users are strangers: what servers say to each other stays in the log. */
+    /** Users are untrusted, so internal error details must stay in the log. */
     @Test
     void nobodyLearnsWhatServersSayToEachOther() {
         for (FilerException.Reason reason : FilerException.Reason.values()) {

@@ -40,7 +40,7 @@ class UsersFileTest {
         assertThat(users.find("d").orElseThrow().user().home()).isEqualTo(EntryPath.parse("/home/d"));
     }
 
-    /** Moves and links, of a file or of a directory with everything in it. */
+    /** Covers moves and links of both single files and whole directory trees. */
     @Test
     void aNewPathMakesNothingReadable() {
         UsersFile users = UsersFile.parse("""

@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes to an exchange by AMQP 0-9-1, and waits for the confirmation of the broker. Messages are mandatory: brokers confirm also those
- * that no queue took, but send them back first.
+ * Publishes to an AMQP 0-9-1 exchange and waits for the publisher confirm. Messages are sent as mandatory, because
+ * brokers also confirm unroutable messages, but return them first.
  */
 final class AmqpConnection implements BrokerConnection {
     private static final int CONFIRM_MILLIS = (int) Duration.ofSeconds(15).toMillis();
@@ -31,13 +31,17 @@ final class AmqpConnection implements BrokerConnection {
     private final Route route;
     private final Deque<Sender> idle = new ConcurrentLinkedDeque<>();
 
-    /** @param exchange empty for the one that leads to the queue with the name of the key */
+    /**
+     * An exchange and routing key.
+     *
+     * @param exchange empty for the default exchange, which routes to the queue named by the key
+     */
     record Route(String exchange, String key) {}
 
     /**
-     * Sends one message at a time, so that what the broker says is about this one.
+     * A channel that sends one message at a time, so that any broker response refers to that message.
      *
-     * @param returned the message that no queue took
+     * @param returned the message returned as unroutable, if any
      */
     private record Sender(Channel channel, AtomicReference<@Nullable Return> returned) {}
 
@@ -90,7 +94,7 @@ final class AmqpConnection implements BrokerConnection {
         return new Sender(channel, returned);
     }
 
-    /** With the words of the broker, if it has closed the channel or the connection. */
+    /** Converts a shutdown signal, including the broker's reason if it closed the channel or connection. */
     private static IOException failure(ShutdownSignalException closed) {
         return new IOException(switch (closed.getReason()) {
             case AMQP.Channel.Close reason -> "the broker closed the channel: " + reason.getReplyCode() + " " + reason.getReplyText();

@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Opens an {@code exchange} of a broker for AMQP 0-9-1, such as RabbitMQ. Other settings are {@code routing_key}, {@code virtual_host},
- * {@code username} and {@code password}, and those of {@link BrokerSettings}.
+ * Opens an {@code exchange} on an AMQP 0-9-1 broker such as RabbitMQ. The other settings are {@code routing_key},
+ * {@code virtual_host}, {@code username}, {@code password} and those in {@link BrokerSettings}.
  */
 public final class AmqpProvider implements MessageQueueProvider {
     private static final int CONNECT_MILLIS = (int) Duration.ofSeconds(5).toMillis();
@@ -44,7 +44,7 @@ public final class AmqpProvider implements MessageQueueProvider {
         factory.setConnectionTimeout(CONNECT_MILLIS);
         factory.setHandshakeTimeout(ANSWER_MILLIS);
         factory.setChannelRpcTimeout(ANSWER_MILLIS);
-        // The queue connects again.
+        // BrokerQueue handles reconnection.
         factory.setAutomaticRecoveryEnabled(false);
         factory.setThreadFactory(Thread.ofPlatform().daemon().name("kelp-amqp").factory());
         return new BrokerQueue(String.join(", ", hosts), () -> AmqpConnection.connect(factory, addresses, route));

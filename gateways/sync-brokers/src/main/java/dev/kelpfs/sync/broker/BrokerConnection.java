@@ -2,19 +2,19 @@ package dev.kelpfs.sync.broker;
 
 import java.io.IOException;
 
-/** A connection to a broker. Safe for all threads. */
+/** A connection to a broker. Thread-safe. */
 interface BrokerConnection extends AutoCloseable {
-    /** False when it was closed, by whomever. */
+    /** Returns false once either side has closed the connection. */
     boolean isOpen();
 
     /**
-     * Returns when the broker has stored the message for its receivers.
+     * Sends a message and returns once the broker has stored it.
      *
-     * @throws IOException if it has not, or nobody knows; the message says why
+     * @throws IOException if it was not stored or the outcome is unknown; the message gives the reason
      */
     void send(byte[] message) throws IOException, InterruptedException;
 
-    /** Closes it, in some seconds at most. Messages that are being sent fail. */
+    /** Closes the connection within a few seconds. In-flight sends fail. */
     @Override
     void close();
 }

@@ -14,28 +14,32 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Sends messages to a broker, all over one connection. It is opened for the first message, and opened again after a failure, as another
- * broker of the cluster may work. Safe for all threads.
+ * Sends messages to a broker over one shared connection. It is opened for the first message and reopened after a
+ * failure, since another broker in the cluster may be healthy. Thread-safe.
  */
 final class BrokerQueue implements MessageQueue {
-    /** Together with the time in which a message must be confirmed this is less than a minute, after which another gateway may send. */
+    /** This plus the confirm timeout must stay under one minute, after which another gateway may start sending. */
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(20);
 
     private final String hosts;
     private final Connector connector;
-    /** Guarded by this, as is the next field. */
+    /** So is the next field. */
     @GuardedBy("this")
     private CompletableFuture<BrokerConnection> connection = CompletableFuture.failedFuture(new IOException("not connected yet"));
     @GuardedBy("this")
     private boolean isClosed;
 
-    /** Connects to the first broker that answers. Its exceptions say why none does. */
+    /** Connects to the first broker that responds, or throws an exception that explains why none did. */
     @FunctionalInterface
     interface Connector {
         BrokerConnection connect() throws IOException, InterruptedException;
     }
 
-    /** @param hosts for people */
+    /**
+     * Creates a queue.
+     *
+     * @param hosts the broker addresses, for error messages
+     */
     BrokerQueue(String hosts, Connector connector) {
         this.hosts = hosts;
         this.connector = connector;
@@ -48,7 +52,8 @@ final class BrokerQueue implements MessageQueue {
             try {
                 open.send(json.getBytes(StandardCharsets.UTF_8));
             } catch (IOException | RuntimeException failed) {
-                // Libraries do not close everything in an interrupted thread. Who interrupts senders closes the queue.
+                // Client libraries do not close cleanly on an interrupted thread. The thread that interrupts the
+                // senders closes the queue.
                 if (!Thread.currentThread().isInterrupted()) open.close();
                 throw failed;
             }
@@ -62,7 +67,7 @@ final class BrokerQueue implements MessageQueue {
         }
     }
 
-    /** The connection of all senders, or the attempt to open it. */
+    /** Returns the shared connection, or the pending attempt to open it. */
     private synchronized CompletableFuture<BrokerConnection> connection() throws IOException {
         if (isClosed) throw new IOException("the queue is closed");
         boolean isUsable = switch (connection.state()) {
@@ -88,7 +93,7 @@ final class BrokerQueue implements MessageQueue {
         }
     }
 
-    /** Also closes a connection that is still being opened, as soon as it is there. */
+    /** Closes the connection. One that is still being opened is closed as soon as it is established. */
     @Override
     public synchronized void close() {
         isClosed = true;

@@ -11,8 +11,8 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * What the settings of all brokers have in common: {@code hosts}, {@code tls_enabled}, {@code tls_ca_cert}, and {@code tls_client_cert}
- * with {@code tls_client_key}.
+ * The settings common to all brokers: {@code hosts}, {@code tls_enabled}, {@code tls_ca_cert}, {@code tls_client_cert}
+ * and {@code tls_client_key}.
  *
  * @param files reads certificates and keys
  */
@@ -33,16 +33,20 @@ record BrokerSettings(String section, Configuration configuration, TextFileReade
         return section + "." + name;
     }
 
-    /** Brokers with or without a port. */
+    /** Returns the broker addresses, each with an optional port. */
     List<String> hosts() throws ConfigurationException {
         required("hosts");
         List<String> hosts = configuration.texts(key("hosts")).stream().map(String::strip).toList();
         if (hosts.stream().allMatch(host -> host.matches(HOST))) return hosts;
-        // The value is left out: somebody may have written a password there.
+        // Omit the value from the message, since it may contain a password.
         throw new ConfigurationException(key("hosts") + " must be a list such as broker1:1234,broker2:1234, without a scheme or user");
     }
 
-    /** Encryption, if it is wanted. @throws ConfigurationException if a file cannot be used, or has no effect */
+    /**
+     * Returns the TLS context, if TLS is enabled.
+     *
+     * @throws ConfigurationException if a file is unusable, or is set while TLS is disabled
+     */
     Optional<SSLContext> tls() throws ConfigurationException {
         Map<String, String> variables = new HashMap<>();
         Map.of("tls_ca_cert", "ca", "tls_client_cert", "cert", "tls_client_key", "key").forEach((name, own) -> {

@@ -15,8 +15,8 @@ import java.time.Duration;
 import java.util.HexFormat;
 
 /**
- * Publishes to a stream of NATS (JetStream), which confirms that it has stored a message. Plain NATS would lose what nobody listens to,
- * without an error.
+ * Publishes to a NATS JetStream stream, which acknowledges each stored message. Core NATS would silently drop messages
+ * that have no subscriber.
  */
 final class NatsConnection implements BrokerConnection {
     private static final Duration CONFIRM_LIMIT = Duration.ofSeconds(20);
@@ -25,7 +25,7 @@ final class NatsConnection implements BrokerConnection {
     private final JetStream stream;
     private final String subject;
 
-    /** Keeps why a server cannot be used, which the exception of the client does not say. */
+    /** Records the last connection error, which the client's exception omits. */
     private static final class Problems implements ErrorListener {
         private volatile String last = "";
 
@@ -63,7 +63,7 @@ final class NatsConnection implements BrokerConnection {
     @Override
     public void send(byte[] message) throws IOException {
         try {
-            // The stream drops what comes twice, as it does when nobody knows whether the first one has arrived.
+            // The stream deduplicates by message ID, which covers retries after an unknown outcome.
             stream.publish(subject, message, PublishOptions.builder().messageId(id(message)).build());
         } catch (JetStreamApiException refused) {
             throw new IOException("the stream rejected the message: " + refused.getErrorDescription(), refused);

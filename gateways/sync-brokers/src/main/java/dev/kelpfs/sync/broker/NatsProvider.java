@@ -12,8 +12,8 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * Opens a stream of NATS by its {@code subject}. {@code token}, or {@code username} and {@code password}, log in. The other settings are
- * those of {@link BrokerSettings}.
+ * Opens a NATS stream by its {@code subject}. Authenticates with {@code token}, or with {@code username} and
+ * {@code password}. The other settings are those in {@link BrokerSettings}.
  */
 public final class NatsProvider implements MessageQueueProvider {
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
@@ -40,7 +40,8 @@ public final class NatsProvider implements MessageQueueProvider {
         Options.Builder options = new Options.Builder()
                 .servers(hosts.stream().map(host -> "nats://" + host).toArray(String[]::new))
                 .connectionName("kelp").connectionTimeout(CONNECT_LIMIT)
-                // The queue connects again. Servers that others tell of have not been allowed by anybody.
+                // BrokerQueue handles reconnection. Discovered servers are ignored because no operator has allowed
+                // them.
                 .noReconnect().ignoreDiscoveredServers();
         tls.ifPresent(context -> options.sslContext(context).dataPortType(NatsSocket.class.getName())
                 .hostnameResolveMode(Options.HostnameResolveMode.HappyEyeballs));

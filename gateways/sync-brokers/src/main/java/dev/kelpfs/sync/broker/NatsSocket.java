@@ -11,11 +11,11 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A socket whose certificate must be the one of the host. The client for NATS accepts those of all hosts. It makes this by its name, so the
- * class is public.
+ * A socket that verifies the host name in the server's certificate, which the NATS client does not do. Public because
+ * the client instantiates it by name.
  */
 public final class NatsSocket extends SocketDataPort {
-    /** Set before anything else is called. */
+    /** Set before any other method is called. */
     private @Nullable SSLContext context;
 
     @Override

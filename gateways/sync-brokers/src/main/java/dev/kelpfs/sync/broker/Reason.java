@@ -1,10 +1,10 @@
 package dev.kelpfs.sync.broker;
 
-/** Why something failed, for people. */
+/** Extracts a human-readable reason from a failure. */
 final class Reason {
     private Reason() {}
 
-    /** The innermost message, as libraries wrap the one that says something. */
+    /** Returns the innermost message, because libraries wrap the informative one. */
     static String of(Throwable failure) {
         String message = failure.toString();
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

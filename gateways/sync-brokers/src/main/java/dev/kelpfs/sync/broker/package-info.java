@@ -1,5 +1,5 @@
 /**
- * NATS and AMQP 0-9-1 as queues of messages, by the clients that their makers maintain. Start at
+ * NATS and AMQP 0-9-1 message queues, using their official clients. Start at
  * {@link dev.kelpfs.sync.broker.NatsProvider} and {@link dev.kelpfs.sync.broker.AmqpProvider}.
  */
 @NullMarked

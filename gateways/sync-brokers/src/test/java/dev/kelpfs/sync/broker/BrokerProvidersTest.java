@@ -22,7 +22,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 
-/** Settings and certificates. With real brokers: {@code gateways/s3/real-brokers}. */
+/** Tests broker settings and certificates. {@code gateways/s3/real-brokers} tests against real brokers. */
 class BrokerProvidersTest {
     private static final TestAuthority AUTHORITY = TestAuthority.named("brokers");
     private static final TestAuthority.Issued BROKER = AUTHORITY.issue("broker");
@@ -77,7 +77,7 @@ class BrokerProvidersTest {
                 "nats", "INFO {\"server_id\":\"N\",\"version\":\"2.12.0\",\"headers\":true,\"tls_required\":true,\"max_payload\":1000}\r\n",
                 "amqp", "");
         for (String kind : greetings.keySet()) {
-            // On all addresses of the machine. The certificate is for 127.0.0.1 alone.
+            // Listen on all addresses; the certificate is valid only for 127.0.0.1.
             try (ServerSocket socket = new ServerSocket(0)) {
                 BlockingQueue<String> said = broker(socket, greetings.get(kind));
                 String[] tls = {"tls_enabled", "true", "tls_ca_cert", "ca.crt", "hosts", "127.0.0.2:" + socket.getLocalPort()};
@@ -91,7 +91,7 @@ class BrokerProvidersTest {
                         try {
                             queue.send("k", "{}");
                         } catch (IOException expected) {
-                            // The broker says nothing more.
+                            // The fake broker never responds.
                         }
                     });
                     assertThat(said.take()).isEqualTo(kind.equals("nats") ? "CONN" : "AMQP");
@@ -100,7 +100,11 @@ class BrokerProvidersTest {
         }
     }
 
-    /** Greets one client after another, and goes on encrypted. @return what each of them says first; empty if it goes away */
+    /**
+     * Starts a fake broker that greets each client in turn and then upgrades to TLS.
+     *
+     * @return the first bytes sent by each client, or an empty string if it disconnects
+     */
     private static BlockingQueue<String> broker(ServerSocket socket, String greeting) throws ConfigurationException {
         Map<String, String> settings = Map.of(
                 Configuration.variable("https.s3.cert"), "broker.crt", Configuration.variable("https.s3.key"), "broker.key");

@@ -13,9 +13,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** When connections are opened and closed. With real brokers: {@code gateways/s3/real-brokers}. */
+/** Tests the connection lifecycle. {@code gateways/s3/real-brokers} tests against real brokers. */
 class BrokerQueueTest {
-    /** Keeps messages in memory, while it is there. */
+    /** A fake broker that stores messages in memory while it is up. */
     private static final class Broker implements BrokerQueue.Connector {
         private final Queue<String> stored = new ConcurrentLinkedQueue<>();
         private final AtomicInteger connections = new AtomicInteger();
@@ -79,7 +79,7 @@ class BrokerQueueTest {
                     try {
                         queue.send("k", "m");
                     } catch (IOException missing) {
-                        // It is not among those that are counted below.
+                        // A failed send shows up in the count below.
                     }
                 }));
             }

@@ -40,8 +40,8 @@ public final class KafkaProvider implements QueueProvider {
     }
 
     /**
-     * Runs something that makes a client of Kafka. The client looks for its own classes where the thread says, and the program does not
-     * have them. Its threads inherit that.
+     * Creates a Kafka client with this module's class loader as the context class loader. The client loads its classes
+     * through that loader, and the main application's does not have them. The client's threads inherit it.
      */
     static <T> T withClasses(Supplier<T> client) {
         Thread thread = Thread.currentThread();
@@ -54,7 +54,11 @@ public final class KafkaProvider implements QueueProvider {
         }
     }
 
-    /** @param client made of a topic and Kafka's own settings */
+    /**
+     * Creates a client from the configuration.
+     *
+     * @param client builds it from a topic and Kafka properties
+     */
     private static <T> T with(Configuration configuration, BiFunction<String, Map<String, String>, T> client)
             throws ConfigurationException {
         Map<String, String> settings = new HashMap<>();

@@ -22,9 +22,9 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends each change to a topic of Kafka: the key is the path, the value the event as protobuf, as SeaweedFS does it. Changes of one
- * path go to one partition, in order. All replicas that are in sync have a change before the next of its path is sent. Other messages are
- * sent alike, as JSON.
+ * Publishes each change to a Kafka topic in SeaweedFS's format: the key is the path and the value is the protobuf
+ * event. Changes to one path go to one partition, in order, and all in-sync replicas acknowledge a change before the
+ * next one for that path is sent. Other messages are sent the same way, as JSON.
  */
 final class KafkaQueue implements NotificationQueue, MessageQueue {
     private static final int PARALLEL = 256;
@@ -33,12 +33,14 @@ final class KafkaQueue implements NotificationQueue, MessageQueue {
 
     private final String topic;
     private final Map<String, Object> settings;
-    /** Made at the first change: a broker whose name cannot be resolved at the start may come later. */
+    /** Created on the first send, because a broker whose name does not resolve at startup may appear later. */
     private @Nullable KafkaProducer<String, byte[]> producer;
 
     /**
-     * @param settings of the producer, under Kafka's names
-     * @throws KafkaException if Kafka's library refuses them
+     * Creates a queue.
+     *
+     * @param settings Kafka producer properties
+     * @throws KafkaException if the Kafka client rejects them
      */
     KafkaQueue(String topic, Map<String, String> settings) {
         this.topic = topic;
@@ -93,7 +95,10 @@ final class KafkaQueue implements NotificationQueue, MessageQueue {
         }
     }
 
-    /** Only one error is about the change. All others are about the brokers or the topic, which somebody can mend. */
+    /**
+     * Classifies a send failure. Only an oversized record is specific to the change; all other errors concern the
+     * brokers or the topic, which an operator can fix.
+     */
     private IOException failure(String key, Throwable cause) {
         if (cause instanceof RecordTooLargeException) {
             return new RefusedException("topic " + topic + " rejected the change to " + key + ": " + cause.getMessage());
@@ -103,7 +108,7 @@ final class KafkaQueue implements NotificationQueue, MessageQueue {
         return new IOException("cannot send to topic " + topic + ": " + root.getMessage(), cause);
     }
 
-    /** What was not sent by now is sent after the next start. */
+    /** Closes the producer. Unsent changes are sent after the next startup. */
     @Override
     public synchronized void close() {
         if (producer != null) producer.close(CLOSE_LIMIT);

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the changes that {@link KafkaQueue} has sent to a topic. Kafka keeps how far each reader is. */
+/** Consumes the changes that {@link KafkaQueue} published to a topic. Kafka stores each reader's offsets. */
 final class KafkaSource implements ChangeQueue {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaSource.class);
     private static final Duration WAIT = Duration.ofSeconds(1);
@@ -39,8 +39,10 @@ final class KafkaSource implements ChangeQueue {
     private final KafkaConsumer<String, byte[]> consumer;
 
     /**
-     * @param reader Kafka's consumer group
-     * @param settings of the consumer, under Kafka's names
+     * Creates a consumer.
+     *
+     * @param reader the Kafka consumer group
+     * @param settings Kafka consumer properties
      */
     KafkaSource(String topic, String reader, Map<String, String> settings) {
         Map<String, Object> all = new HashMap<>(settings);
@@ -48,7 +50,8 @@ final class KafkaSource implements ChangeQueue {
         all.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         all.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         all.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, MAX_CHANGES);
-        // A target that is away is waited for. Without this, another process would get the same changes meanwhile.
+        // Processing blocks while the target is down. Without this, the group would rebalance and another process would
+        // get the same changes.
         all.put(ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG, Integer.MAX_VALUE);
         this.topic = topic;
         this.consumer = new KafkaConsumer<>(all, new StringDeserializer(), new ByteArrayDeserializer());
@@ -74,7 +77,7 @@ final class KafkaSource implements ChangeQueue {
         }
     }
 
-    /** Brokers that are away look like a topic without messages. */
+    /** Probes the brokers, because an outage otherwise looks like an empty topic. */
     private void awaitResponse() {
         Set<TopicPartition> partitions = consumer.assignment();
         if (partitions.isEmpty()) consumer.listTopics(ANSWER_LIMIT);
@@ -91,7 +94,7 @@ final class KafkaSource implements ChangeQueue {
                         .setTsNs(TimeUnit.MILLISECONDS.toNanos(message.timestamp())).build());
             }
         } catch (InvalidProtocolBufferException other) {
-            // Somebody else writes to this topic, too.
+            // Another producer also writes to this topic.
         }
         LOG.warn("{}: the message at offset {} of partition {} is not a file change", name(), message.offset(), message.partition());
         return Optional.empty();
@@ -110,7 +113,7 @@ final class KafkaSource implements ChangeQueue {
 
     @Override
     public void close() {
-        // An interrupted thread cannot close it.
+        // The consumer cannot be closed on an interrupted thread.
         boolean isInterrupted = Thread.interrupted();
         consumer.close();
         if (isInterrupted) Thread.currentThread().interrupt();

@@ -1,6 +1,6 @@
 /**
- * Kafka as a queue of changes. {@link dev.kelpfs.sync.kafka.KafkaProvider} opens it for a filer, which sends its changes, and for the
- * program that applies them elsewhere.
+ * Kafka as a change queue. {@link dev.kelpfs.sync.kafka.KafkaProvider} opens it both for a filer, which publishes its
+ * changes, and for the process that applies them elsewhere.
  */
 @NullMarked
 package dev.kelpfs.sync.kafka;

@@ -13,12 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A Kafka of one node that wants a password. Its jars are in the directory given by the property {@code kelp.kafka}; {@code real-kafka}
- * gets them.
+ * A single-node Kafka broker that requires a password. Its jars are in the directory given by the {@code kelp.kafka}
+ * property; {@code real-kafka} downloads them.
  */
 final class KafkaBroker implements AutoCloseable {
     static final String USER = "filer";
-    /** With characters that mean something in the files of Kafka and of its clients. */
+    /** Contains characters that need escaping in Kafka broker and client configuration. */
     static final String PASSWORD = "a \\ \"b;";
 
     private final PortPair ports = PortPair.reserve();

@@ -75,7 +75,7 @@ class KafkaQueueTest {
         }
     }
 
-    /** Such as events of buckets. */
+    /** Sends and reads back a generic message, such as a bucket event. */
     private static void sendsOtherMessages(KafkaBroker broker) throws Exception {
         Map<String, String> settings = new HashMap<>(login(broker, KafkaBroker.PASSWORD));
         settings.put("TOPIC", "events");
@@ -107,7 +107,11 @@ class KafkaQueueTest {
                 "SASL_PASSWORD", password);
     }
 
-    /** Reads and confirms changes until one of a path comes. @return the paths of all */
+    /**
+     * Reads and commits changes until one for the given path arrives.
+     *
+     * @return the paths of all changes read
+     */
     private static List<String> read(KafkaBroker broker, String last) throws Exception {
         List<String> paths = new ArrayList<>();
         try (ChangeQueue source = NotificationSettings.openSource(configuration(login(broker, KafkaBroker.PASSWORD)), "reader")) {

@@ -23,23 +23,24 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Copies the files of a filer to a sink: first all existing files, then every change, until it is closed. Directories
- * with credentials are left out. Safe for all threads.
+ * Copies a filer's files to a sink: first all existing files, then every change until closed. Directories that contain
+ * credentials are excluded. Thread-safe.
  */
 public final class Backup implements AutoCloseable {
     private static final int PARALLEL = 32;
 
     /**
-     * What is backed up.
+     * Backup options.
      *
-     * @param directory of the filer
-     * @param excluded absolute paths of directories whose contents are left out
-     * @param isExcluded tells for a path below the directory that it is left out
-     * @param appliesDeletions whether files that are deleted at the filer are deleted at the sink
-     * @param zone if present, files are stored by the day of their last change in this time zone
-     * @param bytesPerSecond the most to copy; 0 for no limit
-     * @param from time from which changes are applied, instead of the stored offset
-     * @param beginsAnew whether an empty directory gets a backup, although the filer knows one at its path
+     * @param directory the filer directory to back up
+     * @param excluded absolute paths of directories whose contents are skipped
+     * @param isExcluded tests whether a path under the directory is skipped
+     * @param appliesDeletions whether deletions on the filer are applied to the sink
+     * @param zone if present, files are stored by the date of their last change in this time zone
+     * @param bytesPerSecond the copy rate limit; 0 for none
+     * @param from the time from which to apply changes, overriding the stored offset
+     * @param startsFresh whether to back up into an empty directory even though the filer has a record of a backup at
+     *     that path
      */
     public record Options(
             String directory, List<String> excluded, Predicate<String> isExcluded, boolean appliesDeletions, Optional<ZoneId> zone,
@@ -56,10 +57,11 @@ public final class Backup implements AutoCloseable {
     }
 
     /**
-     * Starts it.
+     * Starts a backup.
      *
-     * @param filer closed by its owner, after the backup
-     * @throws IOException also if the sink is not the one that has the backup, or refuses all files
+     * @param filer the source, which the caller must close after the backup
+     * @throws IOException if it cannot start, including if the sink does not hold the expected backup or rejects all
+     *     files
      */
     public static Backup start(
             FilerClient filer, Sink sink, Options options, InstantSource clock, Ticker ticker, RandomGenerator random) throws IOException {
@@ -75,18 +77,18 @@ public final class Backup implements AutoCloseable {
     }
 
     /**
-     * Applies the changes that a filer has sent to a queue. Files that were there before are not copied.
+     * Applies the changes that a filer has published to a queue. Pre-existing files are not copied.
      *
-     * @param filer closed by its owner, after the follower
-     * @param queue closed by its owner, after the follower
-     * @param options without a time from which changes are applied: the queue knows it
+     * @param filer the source, which the caller must close after the follower
+     * @param queue the queue, which the caller must close after the follower
+     * @param options the options, without a start time, because the queue tracks the position
      */
     public static QueueFollower startFromQueue(FilerClient filer, ChangeQueue queue, Sink sink, Options options, Ticker ticker)
             throws IOException {
         sink.check();
         Scope scope = scope(filer, options);
         OffsetStore failures = new OffsetStore(filer, ByteString.copyFromUtf8("replicate." + sink.address()));
-        // A message may be old, and the data that it names deleted. So the present file is always copied.
+        // A message may be old and its data already deleted, so always copy the current file.
         BackupTarget target = target(filer, scope, sink, options, Long.MAX_VALUE, ticker);
         return QueueFollower.start(queue, filer, target, sink.address(), scope, failures, PARALLEL, ticker);
     }
@@ -104,7 +106,7 @@ public final class Backup implements AutoCloseable {
                 filer, scope, paths, sink, options.appliesDeletions, new ByteRate(options.bytesPerSecond, ticker), startNanos);
     }
 
-    /** The key of the stored offset: that of the address, and of the id that the sink itself keeps. */
+    /** Returns the key of the stored offset, which combines the sink's address with the ID stored in the sink. */
     private static ByteString offsetKey(FilerClient filer, String directory, Sink sink, boolean beginsAnew, RandomGenerator random)
             throws IOException {
         ByteString address = offsetKey(directory, sink);
@@ -116,14 +118,15 @@ public final class Backup implements AutoCloseable {
     }
 
     /**
-     * The key of an address. SeaweedFS uses one key for all backups in directories of the same name, also in different buckets. There, a
-     * second backup begins at the position of the first one, and lacks all earlier files.
+     * Returns the offset key for a sink address. SeaweedFS instead uses one key for all backups into directories of the
+     * same name, even in different buckets, so a second backup there starts at the first one's position and misses all
+     * earlier files.
      */
     static ByteString offsetKey(String directory, Sink sink) {
         return ByteString.copyFromUtf8("backup." + directory + " " + sink.address());
     }
 
-    /** What applies the changes. */
+    /** Returns the follower that applies the changes. */
     public Follower follower() {
         return follower;
     }

@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Applies the changes of a filer at a sink. */
+/** Applies a filer's changes to a sink. */
 final class BackupTarget implements ChangeTarget {
     private final FilerClient source;
     private final Scope scope;
@@ -25,10 +25,14 @@ final class BackupTarget implements ChangeTarget {
     private final ByteRate rate;
     private final long startNanos;
     private final VersionedObjects versions;
-    /** Locks of objects with versions, by their hashes. */
+    /** Striped locks for versioned objects. */
     private final Object[] objects = new Object[64];
 
-    /** @param startNanos time of the start; older changes may have been applied before, and later ones too */
+    /**
+     * Creates a target.
+     *
+     * @param startNanos the startup time; a change older than this may already have been applied, along with later ones
+     */
     BackupTarget(
             FilerClient source, Scope scope, SinkPaths paths, Sink sink, boolean appliesDeletions, ByteRate rate, long startNanos) {
         this.source = source;
@@ -61,9 +65,10 @@ final class BackupTarget implements ChangeTarget {
     }
 
     /**
-     * Brings an object with versions to its current state. The changes of its versions can come in any order, so each of them does that.
+     * Copies the current state of a versioned object. Changes to its versions can arrive in any order, so each one
+     * triggers this.
      *
-     * @param isFirstCopy whether the sink may have it already
+     * @param isFirstCopy whether the sink may already have it
      */
     private void putLatest(String object, boolean isFirstCopy) throws IOException {
         synchronized (objects[Math.floorMod(object.hashCode(), objects.length)]) {
@@ -79,14 +84,14 @@ final class BackupTarget implements ChangeTarget {
     private void applyPlain(Change change) throws IOException {
         if (change.after().isPresent()) {
             Located wanted = change.after().get();
-            // For a change from before the start, the current entry is copied, because the old data may be deleted already.
+            // For a change from before startup, copy the current entry, because the old data may already be deleted.
             Optional<Entry> entry = change.timeNanos() < startNanos ? source.find(wanted.path()) : Optional.of(wanted.entry());
             if (entry.isPresent()) put(new Located(wanted.path(), entry.get()));
         }
         if (!appliesDeletions || change.before().isEmpty()) return;
         Located before = change.before().get();
         boolean isGone = change.after().isEmpty() || change.isRename();
-        // The file was deleted, but the directory of the same name has others.
+        // The file was deleted, but the directory of the same name still has entries.
         boolean isEmptied = !isGone && hasContent(before.entry()) && !hasContent(change.after().get().entry());
         if (isGone || isEmptied) delete(change, before, isGone);
     }
@@ -105,8 +110,9 @@ final class BackupTarget implements ChangeTarget {
     }
 
     /**
-     * Also true for a directory that was a file before something was stored below it, or is an object of a bucket beside others. Not for a
-     * bucket: the bytes in its entry are its settings, and do not count in its size.
+     * Returns whether an entry has file content. This includes a directory that was a file before something was stored
+     * under it, or that doubles as an object in a bucket. It excludes a bucket, whose inline bytes are settings and do
+     * not count toward its size.
      */
     private static boolean hasContent(Entry entry) {
         boolean isInside = !entry.getContent().isEmpty() && entry.getAttributes().getFileSize() > 0;
@@ -135,7 +141,7 @@ final class BackupTarget implements ChangeTarget {
     private void delete(Change change, Located gone, boolean withDirectory) throws IOException {
         Optional<String> path = path(gone);
         if (path.isEmpty() || paths.areDated()) return;
-        // The file may have been created again after this old deletion.
+        // The file may have been recreated since this old deletion.
         if (change.timeNanos() < startNanos && source.find(gone.path()).isPresent()) return;
         if (hasContent(gone.entry())) sink.delete(path.get(), false);
         if (withDirectory && gone.entry().getIsDirectory()) sink.delete(path.get(), true);

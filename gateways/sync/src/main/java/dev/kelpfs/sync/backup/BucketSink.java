@@ -9,7 +9,7 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Stores each file as an object of a bucket. Directories are not stored. */
+/** Stores each file as an object in a bucket. Directories are not stored. */
 final class BucketSink implements Sink {
     private final String name;
     private final RemoteStorage storage;
@@ -18,8 +18,10 @@ final class BucketSink implements Sink {
     private final String prefix;
 
     /**
-     * @param name of the section that configures it
-     * @param directory prefix of the keys; may be empty
+     * Creates a sink.
+     *
+     * @param name the name of its configuration section
+     * @param directory the key prefix; may be empty
      */
     BucketSink(String name, RemoteStorage storage, String bucket, String directory) {
         this.name = name;
@@ -48,14 +50,17 @@ final class BucketSink implements Sink {
     @Override
     public void check() throws IOException {
         try {
-            // No object has this name, so that the answer is short.
+            // List a prefix that matches no object, to keep the response small.
             storage.list(bucket, prefix + ".kelp-check", object -> { });
         } catch (StorageUnavailableException failed) {
             if (failed.isRefusal()) throw failed;
         }
     }
 
-    /** The time of an object is that of its upload, so the object is current if the file was modified before. */
+    /**
+     * Returns whether the object is up to date. An object's timestamp is its upload time, so it is current if the file
+     * was modified before that.
+     */
     @Override
     public boolean has(String path, Entry entry) throws IOException {
         Optional<RemoteObject> object = storage.find(bucket, prefix + path);
@@ -70,7 +75,7 @@ final class BucketSink implements Sink {
 
     @Override
     public void makeDirectory(String path, Entry entry) {
-        // Directories are part of the keys.
+        // Directories are implicit in the keys.
     }
 
     @Override

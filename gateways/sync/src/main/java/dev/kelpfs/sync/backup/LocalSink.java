@@ -16,11 +16,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
 /**
- * Plain files in a directory of this machine, with the times and permissions of the originals. An empty file beside them has the id of the
- * directory in its name, so that the backup of another disk or machine is never taken for this one.
+ * Stores plain files in a local directory, preserving their timestamps and permissions. An empty marker file carries
+ * the directory's ID in its name, so that a backup on another disk or machine is never mistaken for this one.
  */
 public final class LocalSink implements Sink {
-    /** Prefix of incomplete files. Those of a process that crashed may be removed. */
+    /** Prefix of incomplete files. Those left by a crashed process can safely be removed. */
     private static final String TEMPORARY = ".seaweedfs-tmp-";
     private static final String ID = ".kelp-backup-";
     private static final int PIECE_BYTES = 1 << 16;
@@ -30,7 +30,11 @@ public final class LocalSink implements Sink {
     private final Path root;
     private final AtomicLong counter = new AtomicLong();
 
-    /** @param root created with the first file */
+    /**
+     * Creates a sink.
+     *
+     * @param root the backup directory, created along with the first file
+     */
     public LocalSink(Disk disk, Path root) {
         this.disk = disk;
         this.root = root;
@@ -46,7 +50,7 @@ public final class LocalSink implements Sink {
         return root.toString();
     }
 
-    /** Whether this path names the id of a backup. A restored backup can contain it. */
+    /** Returns whether a path is a backup's ID marker, which a restored backup can contain. */
     static boolean isId(String path) {
         return path.startsWith(ID);
     }
@@ -86,7 +90,8 @@ public final class LocalSink implements Sink {
         boolean isComplete = false;
         try {
             try (DiskFile file = disk.open(temporary, Open.CREATE_NEW); InputStream in = content.open(0, Sink.size(entry))) {
-                // First, so that nobody reads meanwhile who may not read the original.
+                // Set the permissions first, so that the content is never readable by anyone who cannot read the
+                // original.
                 disk.setPermissions(temporary, permissions(entry, 0600));
                 copy(in, file);
                 file.sync();
@@ -109,7 +114,11 @@ public final class LocalSink implements Sink {
         }
     }
 
-    /** @param own bits that the user of this process needs for the next changes, and for a restore */
+    /**
+     * Returns the permissions for a copy.
+     *
+     * @param ownerBits the bits that this process's user needs for later changes and for a restore
+     */
     private static int permissions(Entry entry, int own) {
         return (entry.getAttributes().getFileMode() & 0777) | own;
     }
@@ -118,7 +127,7 @@ public final class LocalSink implements Sink {
     public void makeDirectory(String path, Entry entry) throws IOException {
         Path directory = root.resolve(path);
         disk.createDirectories(directory);
-        // Whoever may write there could make a link, and have this process write where it leads.
+        // Anyone who can write there could plant a symlink and redirect this process's writes.
         disk.setPermissions(directory, permissions(entry, 0700) & ~OTHERS_WRITE);
     }
 
@@ -136,6 +145,6 @@ public final class LocalSink implements Sink {
 
     @Override
     public void close() {
-        // Nothing is open between two calls.
+        // Nothing is kept open between calls.
     }
 }

@@ -4,7 +4,7 @@ import dev.kelpfs.core.WildcardPattern;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Names with the wildcards {@code *} for any characters and {@code ?} for one. Pure. */
+/** Name patterns in which {@code *} matches any characters and {@code ?} matches one. Immutable. */
 public final class NamePatterns {
     private final List<WildcardPattern> patterns;
 
@@ -16,12 +16,12 @@ public final class NamePatterns {
         return patterns.stream().anyMatch(pattern -> pattern.matches(name));
     }
 
-    /** Matches paths whose last part is such a name. */
+    /** Returns a predicate for paths whose last component matches. */
     public Predicate<String> onName() {
         return path -> matches(path.substring(path.lastIndexOf('/') + 1));
     }
 
-    /** Matches paths of which any part is such a name. */
+    /** Returns a predicate for paths in which any component matches. */
     public Predicate<String> onAnyPart() {
         return path -> List.of(path.split("/")).stream().anyMatch(this::matches);
     }

@@ -8,21 +8,21 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The path of a file at a sink. Pure.
+ * Maps files to their paths in a sink. Immutable.
  *
- * @param isExcluded tells for a relative path that the file is not backed up
- * @param zone if present, files go below a directory with the day of their last change in this time zone, as in {@code 2026-12-20}, and
- *     are never deleted
+ * @param isExcluded tests whether a relative path is excluded from the backup
+ * @param zone if present, files are stored under a directory named for the date of their last change in this time zone,
+ *     such as {@code 2026-12-20}, and are never deleted
  */
 record SinkPaths(Predicate<String> isExcluded, Optional<ZoneId> zone) {
-    /** @return empty for a file that is not backed up */
+    /** Returns a file's path in the sink, or empty if it is not backed up. */
     Optional<String> of(String relativePath, Entry entry) {
         if (isExcluded.test(relativePath)) return Optional.empty();
         for (String part : relativePath.split("/", -1)) {
             if (List.of("", ".", "..").contains(part)) throw new IllegalArgumentException("invalid backup path: \"" + relativePath + "\"");
         }
         if (zone.isEmpty()) return Optional.of(relativePath);
-        // The directories of a day are created by the files in them.
+        // In dated backups, directories are created implicitly by their files.
         if (entry.getIsDirectory()) return Optional.empty();
         return Optional.of(Instant.ofEpochSecond(entry.getAttributes().getMtime()).atZone(zone.get()).toLocalDate() + "/" + relativePath);
     }

@@ -14,9 +14,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The one sink that {@code replication.toml} enables. Source: docs/protocol/configuration.md, Keys. */
+/** Opens the single sink that {@code replication.toml} enables. Source: docs/protocol/configuration.md, Keys. */
 public final class SinkSettings {
-    /** The keys that are read. */
+    /** The configuration keys that are read. */
     public static final List<KnownKey> KEYS = Stream.of(
                     KnownKey.read("source.filer", "enabled", "grpcAddress", "directory", "excludeDirectories"),
                     KnownKey.read("sink.local", "enabled", "directory", "is_incremental"),
@@ -34,14 +34,18 @@ public final class SinkSettings {
 
     private SinkSettings() {}
 
-    /** @param isDated whether files are stored by the day of their last change */
+    /**
+     * The enabled sink.
+     *
+     * @param isDated whether files are stored by the date of their last change
+     */
     public record Chosen(Sink sink, boolean isDated) {}
 
     /**
-     * Opens it.
+     * Opens the enabled sink.
      *
-     * @param files reads the credentials that a section names
-     * @throws ConfigurationException unless exactly one sink is enabled, and is built and complete
+     * @param files reads the credential files that a section refers to
+     * @throws ConfigurationException unless exactly one sink is enabled, and it is supported and fully configured
      */
     public static Chosen choose(Configuration configuration, Disk disk, TextFileReader files) throws ConfigurationException {
         List<String> enabled = Stream.concat(BUILT.stream(), NOT_BUILT.stream())

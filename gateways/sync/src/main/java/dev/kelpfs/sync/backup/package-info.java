@@ -1,6 +1,6 @@
 /**
- * Backs files up: as plain files in a directory, or as objects in a bucket. Start at {@link dev.kelpfs.sync.backup.Backup}. A
- * {@link dev.kelpfs.sync.backup.Sink} is the place that takes them.
+ * Backs up files, either as plain files in a directory or as objects in a bucket. Start at
+ * {@link dev.kelpfs.sync.backup.Backup}. A {@link dev.kelpfs.sync.backup.Sink} is the destination.
  */
 @NullMarked
 package dev.kelpfs.sync.backup;

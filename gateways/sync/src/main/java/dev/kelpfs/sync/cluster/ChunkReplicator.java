@@ -26,12 +26,12 @@ import java.util.concurrent.Semaphore;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Copies the data of files from one cluster to another, chunk by chunk. Encrypted chunks are copied as they are. A copy
- * has the id of its original, so that only the changed chunks of a file are copied. Safe for all threads.
+ * Copies file data from one cluster to another, chunk by chunk. Encrypted chunks are copied as is. Each copy records
+ * the ID of its original, so only a file's changed chunks are transferred. Thread-safe.
  */
 final class ChunkReplicator implements AutoCloseable {
     private static final int MEMORY_KIB = 64 << 10;
-    /** Allowance for the overhead of compression and encryption. */
+    /** Allowance for compression and encryption overhead. */
     private static final int SLACK_BYTES = 1 << 10;
     private static final long MAX_BYTES = 1 << 30;
 
@@ -42,7 +42,11 @@ final class ChunkReplicator implements AutoCloseable {
     private final Semaphore slots;
     private final ByteRate rate;
 
-    /** @param parallel how many chunks are copied at the same time */
+    /**
+     * Creates a replicator.
+     *
+     * @param parallel the number of chunks to copy concurrently
+     */
     ChunkReplicator(FilerClient source, FilerClient target, int parallel, ByteRate rate) {
         this.source = source;
         this.target = target;
@@ -50,17 +54,16 @@ final class ChunkReplicator implements AutoCloseable {
         this.rate = rate;
     }
 
-    /** The chunks of a file at the target. Those in {@code isNew} are not yet part of an entry. */
+    /** A file's chunks at the target. Those in {@code newChunks} are not yet referenced by an entry. */
     record Copied(List<FileChunk> chunks, List<FileChunk> isNew) {}
 
     /**
-     * Copies the chunks that the target does not have.
+     * Copies the chunks that the target lacks.
      *
-     * @param path of the file at the target
-     * @param chunks of the file at the source
-     * @param present chunks of the file at the target
-     * @throws IOException if a chunk cannot be read completely or cannot be stored; the copies that were made are
-     *     deleted
+     * @param path the file's path at the target
+     * @param chunks the file's chunks at the source
+     * @param present the file's chunks at the target
+     * @throws IOException if a chunk cannot be fully read or stored; any copies already made are deleted
      */
     Copied copy(String path, List<FileChunk> chunks, List<FileChunk> present) throws IOException {
         if (chunks.isEmpty()) return new Copied(List.of(), List.of());
@@ -78,7 +81,7 @@ final class ChunkReplicator implements AutoCloseable {
         Map<Integer, Future<FileChunk>> copies = new LinkedHashMap<>();
         for (int i = 0; i < result.length; i++) {
             FileChunk chunk = wanted.get(i);
-            // Either is a copy of the other.
+            // Either chunk may be a copy of the other.
             FileChunk known = bySourceId.getOrDefault(EntryComparison.id(chunk), byId.get(EntryComparison.sourceId(chunk)));
             if (known != null && known.getSize() == chunk.getSize()) {
                 result[i] = known.toBuilder().setOffset(chunk.getOffset()).setModifiedTsNs(chunk.getModifiedTsNs()).build();

@@ -25,18 +25,19 @@ import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 
 /**
- * Makes paths equal that differ between two clusters. The later change wins, also if it is a deletion; its time comes from the change logs
- * of the filers, which are kept for 30 days. If neither log knows the path, the file that was modified later stays. Only a deletion that is
- * in a log deletes anything: an entry that is missing without one, as after the loss of a filer's store, is copied from the other side.
- * If only B is to follow A, it gets what A has, and keeps what A does not have.
+ * Reconciles paths that differ between two clusters. The later change wins, even if it is a deletion; times come from
+ * the filers' change logs, which are kept for 30 days. If neither log has the path, the more recently modified file
+ * wins. Only a logged deletion deletes anything: an entry that is missing without one, for example after the loss of a
+ * filer's store, is copied from the other side. In one-way mode, B receives everything that A has and keeps what A
+ * lacks.
  */
 public final class ClusterRepair implements AutoCloseable {
     /**
      * A path that differs.
      *
-     * @param path at A
-     * @param a the entry at A
-     * @param b the entry at B
+     * @param path the path on A
+     * @param a the entry on A
+     * @param b the entry on B
      */
     public record Item(String path, Optional<Entry> a, Optional<Entry> b) {
         private boolean isDirectory() {
@@ -44,7 +45,11 @@ public final class ClusterRepair implements AutoCloseable {
         }
     }
 
-    /** One of the two clusters as a source of changes. @param target applies them at the other one */
+    /**
+     * One of the two clusters, as a source of changes.
+     *
+     * @param target applies them to the other cluster
+     */
     private record Source(Scope scope, LocalChanges changes, ChunkReplicator copies, ChangeTarget target) {}
 
     private final Source fromA;
@@ -62,11 +67,11 @@ public final class ClusterRepair implements AutoCloseable {
     }
 
     /**
-     * Reads the change logs of both filers.
+     * Prepares a repair by reading the change logs of both filers.
      *
-     * @param isBothWays whether A may be changed too
-     * @param items all that will be repaired
-     * @param failed gets the path and the reason of each that could not be repaired; any thread calls it
+     * @param isBidirectional whether A may also be changed
+     * @param items all items that will be repaired
+     * @param failed called, from any thread, with the path and cause of each item that could not be repaired
      */
     public static ClusterRepair open(
             Side a, Side b, boolean isBothWays, List<Item> items, Limits limits, InstantSource clock, Ticker ticker,
@@ -81,7 +86,7 @@ public final class ClusterRepair implements AutoCloseable {
             pathsOfA.add(item.path);
             pathsOfB.add(scopeA.pathBelow(b.directory(), item.path));
         }
-        // Without both ways, what B has changed itself does not count, so its log is not read.
+        // In one-way mode, B's own changes are irrelevant, so its log is not read.
         LocalChanges changesOfA = new LocalChanges(a.filer(), scopeA.prefix(), ofB.getSignature(), 0, pathsOfA::contains);
         LocalChanges changesOfB = new LocalChanges(
                 b.filer(), scopeB.prefix(), ofA.getSignature(), isBothWays ? 0 : b.filer().latestChangeNanos(), pathsOfB::contains);
@@ -107,7 +112,7 @@ public final class ClusterRepair implements AutoCloseable {
                         direction, from.filer(), to.filer(), ofTarget, copies, now, ticker));
     }
 
-    /** Repairs these paths; each directory comes before its contents. */
+    /** Repairs the given paths, in which each directory must precede its contents. */
     public void repair(List<Item> items) throws InterruptedException {
         List<Future<?>> files = new ArrayList<>();
         for (Item item : items) if (item.isDirectory()) attempt(item);
@@ -119,7 +124,7 @@ public final class ClusterRepair implements AutoCloseable {
                 throw new IllegalStateException(bug.getCause());
             }
         }
-        // A deleted directory can go only when its contents have gone.
+        // A deleted directory can only be removed after its contents.
         for (Item item : items.reversed()) if (item.isDirectory() && (item.a.isEmpty() || item.b.isEmpty())) attempt(item);
     }
 
@@ -128,7 +133,7 @@ public final class ClusterRepair implements AutoCloseable {
             if (fromB.isPresent()) repair(item, fromB.get());
             else if (item.a.isPresent()) fromA.target.apply(changed(nowNanos, item.path, item.a.get()));
         } catch (NotYetException hasContents) {
-            // It is tried again behind its contents. If it stays, the next comparison shows that.
+            // Retried after its contents. If it still remains, the next comparison reports it.
         } catch (IOException reason) {
             failed.accept(item.path, reason);
         }
@@ -151,7 +156,8 @@ public final class ClusterRepair implements AutoCloseable {
             if (item.b.isPresent()) fromB.target.copy(new Located(pathOfB, item.b.get()));
             return;
         }
-        // The earlier change must not be tried: a deletion is based on what the other side has now, so the target would accept it.
+        // Do not try the earlier change: a deletion is based on the other side's current entry, so the target would
+        // accept it.
         long a = timeOfA.orElse(0L);
         long b = timeOfB.orElse(0L);
         if (a >= b) fromA.target.apply(change(a, item.path, item.a, item.b));

@@ -21,21 +21,21 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Replicates changes between two clusters, in one or both directions. Safe for all threads.
+ * Replicates changes between two clusters, in one or both directions. Thread-safe.
  *
- * <p>Loops are impossible, because every change carries the signatures of the filers that have it, and is not sent to those. Offsets are
- * kept at the target, under the keys that {@code filer.sync} of SeaweedFS uses.
+ * <p>Loops cannot occur, because every change carries the signatures of the filers that already have it and is not sent
+ * to them. Offsets are stored at the target, under the same keys that SeaweedFS's {@code filer.sync} uses.
  */
 public final class ClusterSync implements AutoCloseable {
     /**
      * One of the two clusters.
      *
-     * @param name for log and status, such as its address
-     * @param filer closed by its owner, after the sync
-     * @param directory the part that is kept equal; "/" for everything
+     * @param name a name for logs and status, such as its address
+     * @param filer the client, which the caller must close after the sync
+     * @param directory the directory to replicate; "/" for everything
      * @param excluded directories whose contents are not read
-     * @param appliesDeletions whether what was deleted on the other side is deleted on this one
-     * @param from time from which changes of this side are applied, instead of the stored offset
+     * @param appliesDeletions whether deletions on the other side are applied to this one
+     * @param from the time from which to apply this side's changes, overriding the stored offset
      */
     public record Side(
             String name, FilerClient filer, String directory, List<String> excluded, boolean appliesDeletions, Optional<Instant> from) {
@@ -45,15 +45,15 @@ public final class ClusterSync implements AutoCloseable {
     }
 
     /**
-     * Limits of each direction.
+     * Per-direction limits.
      *
-     * @param changes applied at the same time
-     * @param chunks copied at the same time
-     * @param bytesPerSecond the most to copy; 0 for no limit
+     * @param changes the number of changes applied concurrently
+     * @param chunks the number of chunks copied concurrently
+     * @param bytesPerSecond the copy rate limit; 0 for none
      */
     public record Limits(int changes, int chunks, long bytesPerSecond) {}
 
-    /** One direction. */
+    /** One running direction. */
     private record Running(ChangeFollower follower, ChunkReplicator copies) {}
 
     private final List<Running> directions = new ArrayList<>();
@@ -61,10 +61,10 @@ public final class ClusterSync implements AutoCloseable {
     private ClusterSync() {}
 
     /**
-     * Starts to apply the changes of one side at the other.
+     * Starts applying the changes of one side to the other.
      *
-     * @param isBothWays whether the changes of {@code b} are applied at {@code a}, too
-     * @throws IOException if a filer does not answer, or both belong to the same cluster
+     * @param isBidirectional whether the changes of {@code b} are also applied to {@code a}
+     * @throws IOException if a filer does not respond or both belong to the same cluster
      */
     public static ClusterSync start(
             Side a, Side b, boolean isBothWays, Limits limits, InstantSource clock, Ticker ticker, RandomGenerator random)
@@ -108,13 +108,13 @@ public final class ClusterSync implements AutoCloseable {
         directions.add(new Running(ChangeFollower.start(options, from.filer, target, offsets, clock, ticker), copies));
     }
 
-    /** What is followed at one side. */
+    /** Returns the scope that is followed on one side. */
     static Scope scope(Side side, GetFilerConfigurationResponse configuration) {
         String buckets = configuration.getDirBuckets();
         return new Scope(side.directory, side.excluded, buckets.isEmpty() ? "/buckets" : buckets);
     }
 
-    /** The path is left out for the root. The signature follows in 4 bytes, big-endian. */
+    /** Returns the offset key: the directory, omitted for the root, followed by the signature as 4 big-endian bytes. */
     static ByteString offsetKey(String directory, int signature) {
         ByteString prefix = ByteString.copyFromUtf8("sync." + (directory.equals("/") ? "" : directory));
         return prefix.concat(ByteString.copyFrom(ByteBuffer.allocate(Integer.BYTES).putInt(0, signature)));
@@ -124,12 +124,12 @@ public final class ClusterSync implements AutoCloseable {
         return EpochNanos.of(time);
     }
 
-    /** What applies the changes, for each direction. */
+    /** Returns the follower for each direction. */
     public List<Follower> followers() {
         return directions.stream().<Follower>map(Running::follower).toList();
     }
 
-    /** One for each direction. */
+    /** Returns the status of each direction. */
     public List<FollowerStatus> status() {
         return directions.stream().map(each -> each.follower.status()).toList();
     }

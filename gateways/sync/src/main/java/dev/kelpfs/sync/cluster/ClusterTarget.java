@@ -30,10 +30,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the changes of one cluster at another.
+ * Applies the changes of one cluster to another.
  *
- * <p>A change is applied if the target still has the version from before the change. Otherwise both sides were changed,
- * and the last change wins ({@link ConflictRule}). The other direction uses the same rule, so both clusters converge.
+ * <p>A change is applied if the target still has the version that preceded it. Otherwise both sides have changed, and
+ * the last writer wins ({@link ConflictRule}). The opposite direction uses the same rule, so the clusters converge.
  * Writes are conditional on the version that was read, so concurrent changes are not lost.
  */
 final class ClusterTarget implements ChangeTarget {
@@ -51,7 +51,11 @@ final class ClusterTarget implements ChangeTarget {
     private final ServerKeyFile serverKey;
     private final long startNanos;
 
-    /** @param startNanos time of the start; older changes may have been applied before, and later ones too */
+    /**
+     * Creates a target.
+     *
+     * @param startNanos the startup time; a change older than this may already have been applied, along with later ones
+     */
     ClusterTarget(
             Direction direction, FilerClient source, FilerClient target, LocalChanges localChanges, ChunkReplicator copies,
             long startNanos, Ticker ticker) {
@@ -93,8 +97,8 @@ final class ClusterTarget implements ChangeTarget {
     }
 
     /**
-     * For the initial copy no change events are known, so the file with the later modification time wins. What the target has changed
-     * since the copy began is left to its event.
+     * Copies an entry during the initial copy. There are no change events to compare, so the later modification time
+     * wins. Paths that the target has changed since the copy started are left to their own events.
      */
     @Override
     public void copy(Located wanted) throws IOException {
@@ -130,7 +134,7 @@ final class ClusterTarget implements ChangeTarget {
             put(change, after, there -> isApplicable(change, after, there));
             delete(change, before);
         }
-        // The entries of a renamed directory are moved one by one; the last one takes the old directory along.
+        // A renamed directory's entries are moved one by one; the last one also removes the old directory.
         for (String above = parent(before.path()); isBelowRoot(above) && source.find(above).isEmpty(); above = parent(above)) {
             if (!deleteDirectory(change, above)) return;
         }
@@ -140,12 +144,16 @@ final class ClusterTarget implements ChangeTarget {
         return path.substring(0, Math.max(0, path.lastIndexOf('/')));
     }
 
-    /** Whether a path of the source is below the directory that is followed. */
+    /** Returns whether a source path is under the replicated directory. */
     private boolean isBelowRoot(String path) {
         return path.startsWith(direction.scope().prefix()) && path.length() > direction.scope().prefix().length();
     }
 
-    /** Renames a file at the target, without copying its data. @return false if the target has something else at either path */
+    /**
+     * Renames a file at the target without copying its data.
+     *
+     * @return false if the target has something else at either path
+     */
     private boolean rename(Change change, Located before, Located after) throws IOException, InterruptedException {
         String oldPath = direction.targetPath(before.path());
         String newPath = direction.targetPath(after.path());
@@ -167,17 +175,17 @@ final class ClusterTarget implements ChangeTarget {
         }
     }
 
-    /** Decides whether an entry of the source replaces what is at the target. */
+    /** Decides whether a source entry replaces the entry at the target. */
     @FunctionalInterface
     private interface Decision {
         boolean replaces(Optional<Entry> there) throws IOException, InterruptedException;
     }
 
-    /** Copies the entry to the target, if the decision is to replace the existing one. */
+    /** Copies an entry to the target if the decision is to replace the existing one. */
     private void put(Change change, Located wanted, Decision decision) throws IOException, InterruptedException {
         String path = direction.targetPath(wanted.path());
         List<FileChunk> unused = new ArrayList<>();
-        // Most changes are new files. They are not looked up first: the create request fails if the path exists.
+        // Most changes are new files, so skip the lookup: the create request fails if the path exists.
         boolean looksUp = change.before().isPresent() || wanted.entry().getIsDirectory();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Optional<Entry> there = looksUp || attempt > 0 ? target.find(path) : Optional.empty();
@@ -212,7 +220,8 @@ final class ClusterTarget implements ChangeTarget {
 
     private static boolean isDone(Entry wanted, Optional<Entry> there, Change change) {
         if (there.isEmpty()) return false;
-        // A directory that exists is not created again, which would undo changes of its attributes. One with versions names the latest.
+        // Do not recreate an existing directory, which would undo attribute changes. The exception is a versions
+        // directory, which points to the latest version.
         boolean isKnownDirectory = wanted.getIsDirectory() && there.get().getIsDirectory() && change.before().isEmpty()
                 && !TargetBuckets.namesLatestVersion(wanted);
         return isKnownDirectory || EntryComparison.isCopy(wanted, there.get());
@@ -245,19 +254,20 @@ final class ClusterTarget implements ChangeTarget {
         String path = direction.targetPath(gone.path());
         Optional<Entry> there = target.find(path);
         if (there.isEmpty()) return;
-        // A repeated change says only that the path did not exist. It may have come back before this had its turn.
+        // A retried change only says that the path did not exist. It may have been recreated before the retry ran.
         boolean isTriedAgain = gone.entry().getName().isEmpty();
         boolean isOfDirectory = gone.entry().getIsDirectory() || isTriedAgain;
         if (there.get().getIsDirectory()) {
             if (isTriedAgain && source.find(gone.path()).isPresent()) return;
-            // Other entries are on their way to the source, which has the directory then, or will be deleted, too.
+            // Any remaining entries are either being replicated to the source, which recreates the directory there, or
+            // will be deleted too.
             if (isOfDirectory && !deleteDirectory(change, gone.path())) throw new NotYetException();
             return;
         }
         boolean isBasedOnIt = EntryComparison.isCopy(gone.entry(), there.get());
         if (!isBasedOnIt) localChanges.refresh();
         if (!isBasedOnIt && isOverruled(change, gone.path())) return;
-        // After an old change, or beside another one, the file may have been created again.
+        // If the change is old or concurrent with another, the file may have been recreated.
         boolean mayBeOld = !isBasedOnIt || change.timeNanos() < startNanos;
         if (mayBeOld && source.find(gone.path()).isPresent()) return;
         serverKey.goes(path, there);
@@ -287,7 +297,7 @@ final class ClusterTarget implements ChangeTarget {
                 .setIsFromOtherCluster(true).addAllSignatures(direction.signatures(change));
     }
 
-    /** Whether a later, concurrent change of the same path at the target wins. */
+    /** Returns whether a later concurrent change to the same path at the target wins. */
     private boolean isOverruled(Change change, String sourcePath) {
         Optional<Long> local = localChanges.latest(direction.targetPath(sourcePath));
         if (local.isEmpty()) return false;

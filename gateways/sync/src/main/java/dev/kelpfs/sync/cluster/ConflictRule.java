@@ -1,13 +1,13 @@
 package dev.kelpfs.sync.cluster;
 
 /**
- * Resolves conflicts between concurrent changes of the same path in both clusters: the last one wins; if the times are
- * equal, the one of the filer with the higher signature. So both clusters decide the same. Pure.
+ * Resolves conflicts between concurrent changes to the same path in two clusters. The last writer wins, and ties go to
+ * the filer with the higher signature, so both clusters reach the same decision. Stateless.
  */
 final class ConflictRule {
     private ConflictRule() {}
 
-    /** Whether the change of the first filer wins. */
+    /** Returns whether the first filer's change wins. */
     static boolean wins(long timeNanos, int signature, long otherTimeNanos, int otherSignature) {
         return timeNanos != otherTimeNanos ? timeNanos > otherTimeNanos : signature > otherSignature;
     }

@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Source, target and the replicated directories of one direction.
+ * The source, target and replicated directories of one direction.
  *
- * @param scope what is followed at the source
- * @param target where it goes at the target
- * @param sourceSignature of the source's store
- * @param targetSignature of the target's store
- * @param appliesDeletions whether what is deleted at the source is deleted at the target
+ * @param scope the followed directory at the source
+ * @param target the corresponding directory at the target
+ * @param sourceSignature the signature of the source's metadata store
+ * @param targetSignature the signature of the target's metadata store
+ * @param appliesDeletions whether deletions at the source are applied to the target
  */
 record Direction(
         String name, Scope scope, Scope target, int sourceSignature, int targetSignature, boolean appliesDeletions) {
@@ -20,7 +20,7 @@ record Direction(
         return scope.pathBelow(target.directory(), sourcePath);
     }
 
-    /** The filers that have a change once it is applied at the target. */
+    /** Returns the signatures to attach to a change when it is applied at the target. */
     List<Integer> signatures(Change change) {
         if (change.signatures().contains(sourceSignature)) return change.signatures();
         List<Integer> all = new ArrayList<>(change.signatures());

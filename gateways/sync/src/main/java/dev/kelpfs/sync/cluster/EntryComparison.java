@@ -7,11 +7,11 @@ import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.util.List;
 
-/** Compares the content and attributes of entries, but not their names. Pure. */
+/** Compares the content and attributes of entries, ignoring their names. Stateless. */
 final class EntryComparison {
     private EntryComparison() {}
 
-    /** Whether two entries of one cluster are the same. */
+    /** Returns whether two entries in the same cluster are equal. */
     static boolean isSame(Entry entry, Entry other) {
         return hasSameAttributes(entry, other) && places(entry.getChunksList()).equals(places(other.getChunksList()));
     }
@@ -20,7 +20,10 @@ final class EntryComparison {
         return chunks.stream().map(chunk -> id(chunk) + "@" + chunk.getOffset()).toList();
     }
 
-    /** Whether an entry of one cluster was copied from that of the other, in either direction, and neither was changed since. */
+    /**
+     * Returns whether one entry was copied from the other across clusters, in either direction, and neither has changed
+     * since.
+     */
     static boolean isCopy(Entry entry, Entry other) {
         if (entry.getChunksCount() != other.getChunksCount() || !hasSameAttributes(entry, other)) return false;
         for (int i = 0; i < entry.getChunksCount(); i++) {
@@ -31,7 +34,7 @@ final class EntryComparison {
         return true;
     }
 
-    /** Whether either chunk names the other as its original. */
+    /** Returns whether either chunk records the other as its original. */
     static boolean isCopy(FileChunk chunk, FileChunk there) {
         return chunk.getSize() == there.getSize() && (sourceId(there).equals(id(chunk)) || sourceId(chunk).equals(id(there)));
     }
@@ -44,7 +47,7 @@ final class EntryComparison {
                 && common(entry.getAttributes()).equals(common(other.getAttributes()));
     }
 
-    /** The attributes without those that each filer sets itself. */
+    /** Returns the attributes without those that each filer sets independently. */
     private static FuseAttributes common(FuseAttributes attributes) {
         return attributes.toBuilder()
                 .clearInode().clearCrtime().clearCrtimeNs().clearCtime().clearCtimeNs().clearAtime().clearAtimeNs().build();
@@ -54,7 +57,10 @@ final class EntryComparison {
         return ChunkIds.of(chunk).map(FileId::toString).orElse("-");
     }
 
-    /** The id of the chunk at another cluster of which this one is a copy; empty if it is none. */
+    /**
+     * Returns the ID of the chunk in another cluster that this one was copied from, or an empty string if it is not a
+     * copy.
+     */
     static String sourceId(FileChunk chunk) {
         if (!chunk.getSourceFileId().isEmpty()) return chunk.getSourceFileId();
         return chunk.hasSourceFid() ? id(FileChunk.newBuilder().setFid(chunk.getSourceFid()).build()) : "";

@@ -12,14 +12,18 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Time of the last local change of each path of one cluster, without changes that were replicated from the other one.
- * It is read from the filer's change log, which includes deletions and is kept for 30 days. Only changes that can still
- * conflict with changes of the other cluster are in memory.
+ * Tracks the time of the last local change to each path in one cluster, excluding changes replicated from the other. It
+ * reads the filer's change log, which includes deletions and is kept for 30 days. Only changes that can still conflict
+ * with the other cluster's are held in memory.
  *
- * <p>Safe for all threads.
+ * <p>Thread-safe.
  */
 final class LocalChanges {
-    /** The last change of a path. @param isDeletion whether the path was gone after it, also by a rename */
+    /**
+     * The last change to a path.
+     *
+     * @param isDeletion whether it removed the path, including by renaming it
+     */
     private record Last(long timeNanos, boolean isDeletion) {
         Last or(Last next) {
             return next.timeNanos >= timeNanos ? next : this;
@@ -33,16 +37,18 @@ final class LocalChanges {
 
     private final Object lock = new Object();
     private final Map<String, Last> lastByPath = new HashMap<>();
-    /** The change log was read up to this time. Written only by the reading thread. */
+    /** The time up to which the change log has been read. Written only by the reading thread. */
     private volatile long readNanos;
     private long startedReads;
     private long finishedReads;
     private boolean isReading;
 
     /**
-     * @param otherSignature changes that this filer has are left out
-     * @param sinceNanos start of the change log to read; 0 for all of it
-     * @param isWanted selects the paths that are remembered
+     * Creates a tracker.
+     *
+     * @param otherSignature changes that carry this filer's signature are ignored
+     * @param sinceNanos the time from which to read the change log; 0 for all of it
+     * @param isWanted selects the paths to track
      */
     LocalChanges(FilerClient filer, String pathPrefix, int otherSignature, long sinceNanos, Predicate<String> isWanted) {
         this.filer = filer;
@@ -56,7 +62,7 @@ final class LocalChanges {
     void refresh() throws IOException, InterruptedException {
         long wanted;
         synchronized (lock) {
-            // A running read may have reached the end of the log already, so another one is needed.
+            // A read in progress may already have reached the end of the log, so wait for a new one.
             wanted = startedReads + 1;
         }
         while (true) {
@@ -108,21 +114,21 @@ final class LocalChanges {
         });
     }
 
-    /** Time of the latest change of a path, in nanoseconds since 1970; empty if there was none. */
+    /** Returns the time of the latest change to a path in nanoseconds since the epoch, or empty if there was none. */
     Optional<Long> latest(String path) {
         synchronized (lock) {
             return Optional.ofNullable(lastByPath.get(path)).map(Last::timeNanos);
         }
     }
 
-    /** Whether the latest change of a path has deleted it. */
+    /** Returns whether the latest change to a path deleted it. */
     boolean isDeleted(String path) {
         synchronized (lock) {
             return Optional.ofNullable(lastByPath.get(path)).filter(Last::isDeletion).isPresent();
         }
     }
 
-    /** Removes the changes up to that time from memory. */
+    /** Evicts the changes up to the given time from memory. */
     void forget(long untilNanos) {
         synchronized (lock) {
             lastByPath.values().removeIf(last -> last.timeNanos <= untilNanos);

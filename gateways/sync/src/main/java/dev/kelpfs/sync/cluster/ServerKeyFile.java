@@ -19,10 +19,11 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * The file with the key of the S3 gateways, without which no encrypted object can be read. Two clusters that become equal have one each,
- * and one replaces the other; so the replaced one is kept beside it. Safe for all threads.
+ * Protects the file with the S3 server key, without which no encrypted object can be read. When two clusters start
+ * replicating, each has its own key and one overwrites the other, so the overwritten key is preserved next to it.
+ * Thread-safe.
  *
- * <p>Source: docs/protocol/s3.md, The key of the server.
+ * <p>Source: docs/protocol/s3.md, Server key.
  */
 final class ServerKeyFile {
     private static final String PATH = "/etc/s3/sse_kek";
@@ -42,12 +43,12 @@ final class ServerKeyFile {
         this.target = target;
     }
 
-    /** Called before an entry of the target is replaced or deleted: keeps a copy if it is the key. */
+    /** Called before a target entry is replaced or deleted. Saves a copy if it is the key. */
     void goes(String path, Optional<Entry> there) throws IOException {
         if (path.equals(PATH) && there.isPresent()) keep(text(target, there.get()), there.get());
     }
 
-    /** Called when an entry of the target stays instead of that of the source: if it is the key, the other one is stored beside it. */
+    /** Called when the target's entry wins over the source's. If it is the key, saves the source's key next to it. */
     void stays(String path, Entry ofSource) throws IOException {
         if (path.equals(PATH)) keep(text(source, ofSource), ofSource);
     }
@@ -55,7 +56,7 @@ final class ServerKeyFile {
     private void keep(byte[] text, Entry file) throws IOException {
         FuseAttributes.Builder attributes = file.getAttributes().toBuilder().setFileMode(MODE).setFileSize(text.length).clearMd5();
         try {
-            // A change of the target itself, so that the source gets it, too.
+            // Write this as a local change of the target, so that it replicates back to the source.
             target.create(CreateEntryRequest.newBuilder().setDirectory(FORMER).setOExcl(true).setEntry(Entry.newBuilder()
                     .setName(name(text)).setContent(ByteString.copyFrom(text)).setAttributes(attributes)).build());
         } catch (FilerException refused) {
@@ -66,12 +67,13 @@ final class ServerKeyFile {
     /**
      * Called before a file is copied.
      *
-     * @throws IOException if the gateways of the target could not read it, because it is encrypted by a key that they do not have
+     * @throws IOException if it is encrypted with a key that the target's gateways do not have
      */
     void require(Located wanted) throws IOException {
         boolean isNeeded = wanted.entry().getChunksList().stream().anyMatch(chunk -> chunk.getSseType() == SSEType.SSE_S3);
         if (!isNeeded || isAtTarget) return;
-        // The key comes along with everything else, or both clusters have it in their configuration.
+        // No check is needed if the key is replicated with everything else, or both clusters have it in their
+        // configuration.
         Optional<Entry> key = PATH.startsWith(direction.scope().prefix()) ? Optional.empty() : source.find(PATH);
         if (key.isPresent() && !has(text(source, key.get()))) {
             throw new IOException(wanted.path() + " is encrypted with a server key that the target cluster does not have;" + " copy the key by running filer.sync with -a.path=/etc/s3 -b.path=/etc/s3");
@@ -91,7 +93,7 @@ final class ServerKeyFile {
         }
     }
 
-    /** The same key always has the same name, and the name does not reveal the key. */
+    /** Returns a key's file name, which is deterministic and does not reveal the key. */
     private static String name(byte[] key) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key), 0, NAME_BYTES);

@@ -23,8 +23,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * The buckets that a target needs for what is copied into them. Where only the contents of a bucket are followed, its own entry never
- * comes, which says that objects have versions; an S3 gateway would find none of them. Safe for all threads.
+ * Creates the buckets that a target needs for the replicated entries. When only a bucket's contents are replicated, its
+ * own entry, which enables versioning, never arrives, and an S3 gateway would not find any versioned object.
+ * Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Versions on the filer.
  */
@@ -45,7 +46,7 @@ final class TargetBuckets {
     private final FilerClient source;
     private final FilerClient target;
     private final Ticker ticker;
-    /** When buckets were there lately. Somebody can delete them at the target. */
+    /** When each bucket was last seen. Entries expire because buckets can be deleted at the target. */
     private final Map<String, Long> known = new ConcurrentHashMap<>();
 
     TargetBuckets(Direction direction, FilerClient source, FilerClient target, Ticker ticker) {
@@ -55,7 +56,10 @@ final class TargetBuckets {
         this.target = target;
     }
 
-    /** Called before an entry is written. Makes its bucket, with the settings of the source, or lets an existing one keep versions. */
+    /**
+     * Called before an entry is written. Creates its bucket with the source's settings, or enables versioning on an
+     * existing one.
+     */
     void prepare(Change change, Located wanted) throws IOException {
         String path = direction.targetPath(wanted.path());
         Optional<String> bucket = direction.target().bucketOf(path);
@@ -83,7 +87,7 @@ final class TargetBuckets {
             target.create(CreateEntryRequest.newBuilder().setDirectory(EntryName.of(bucket).directory()).setEntry(settings).setOExcl(true)
                     .setIsFromOtherCluster(true).addAllSignatures(direction.signatures(change)).build());
         } catch (FilerException refused) {
-            // Another change has made it at the same time.
+            // Another change may have created it concurrently.
             if (refused.reason() != Reason.ALREADY_EXISTS) throw refused;
         }
     }
@@ -93,13 +97,16 @@ final class TargetBuckets {
                 .setIsFromOtherCluster(true).addAllSignatures(direction.signatures(change)).build());
     }
 
-    /** When the latest version of an object was stored, in seconds since 1970, if this is the directory with its versions; else 0. */
+    /**
+     * Returns when an object's latest version was stored, in epoch seconds, if this is its versions directory;
+     * otherwise 0.
+     */
     static long latestVersionSeconds(Entry directory) {
         String text = directory.getExtendedOrDefault(LATEST_TIME, ByteString.EMPTY).toStringUtf8();
         return text.matches("[0-9]{1,10}") ? Long.parseLong(text) : 0;
     }
 
-    /** Whether this is the directory with the versions of an object, which says which one is the latest. */
+    /** Returns whether this is a versions directory that points to the latest version. */
     static boolean namesLatestVersion(Entry directory) {
         return directory.containsExtended(LATEST_TIME) || directory.containsExtended(NULL_IS_LATEST);
     }
@@ -108,7 +115,7 @@ final class TargetBuckets {
         return bucket.containsExtended(VERSIONING) || bucket.containsExtended(LOCK);
     }
 
-    /** What makes a bucket keep versions as the other one does. */
+    /** Returns the attributes that enable versioning on a bucket in the same way as on the source. */
     private static Map<String, ByteString> settings(Optional<Entry> other) {
         if (other.filter(TargetBuckets::keepsVersions).isEmpty()) return Map.of(VERSIONING, ENABLED);
         Entry bucket = other.get();

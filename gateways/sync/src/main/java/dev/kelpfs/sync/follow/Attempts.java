@@ -1,13 +1,15 @@
 package dev.kelpfs.sync.follow;
 
 /**
- * Counts the failed attempts to apply one change, and tells when it has to be set apart. A target that seems to be away is waited for
- * without limit. But if it takes other changes between the attempts of this one, again and again, then this one is the reason. Not safe
- * for several threads.
+ * Counts the failed attempts to apply one change and decides when to set it aside. A target that appears to be down is
+ * waited for indefinitely. But if it repeatedly accepts other changes between attempts, this change is the problem. Not
+ * thread-safe.
  */
 final class Attempts {
     private static final int MOST_REFUSED = 3;
-    /** With the pauses between them half a minute, so that a target that is busy now and then gets every change as it was. */
+    /**
+     * With backoff this takes half a minute, so an intermittently busy target still receives every change unaltered.
+     */
     private static final int MOST_OVERTAKEN = 8;
 
     private int all;
@@ -17,11 +19,11 @@ final class Attempts {
     private boolean isTargetAway;
 
     /**
-     * Counts a failure.
+     * Records a failure.
      *
-     * @param isOutage whether it looks as if the whole target was away
-     * @param applied how many changes the target has taken since the start
-     * @return whether the change has to be set apart
+     * @param isOutage whether the whole target appears to be down
+     * @param applied the number of changes that the target has accepted since startup
+     * @return whether the change must be set aside
      */
     boolean failed(boolean isOutage, long applied) {
         boolean isOvertaken = all > 0 && applied > appliedBefore;
@@ -33,12 +35,15 @@ final class Attempts {
         return refused >= MOST_REFUSED || overtaken >= MOST_OVERTAKEN;
     }
 
-    /** Whether the target seemed to be away at the last attempt, and took nothing else since the one before. */
+    /**
+     * Returns whether the target appeared to be down on the last attempt and accepted nothing else since the previous
+     * one.
+     */
     boolean isTargetAway() {
         return isTargetAway;
     }
 
-    /** Whether the target has refused this change, which may be out of date then. */
+    /** Returns whether the target has rejected this change, which may therefore be stale. */
     boolean isRefused() {
         return refused > 0;
     }

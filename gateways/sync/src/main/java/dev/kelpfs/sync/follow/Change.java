@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One change of an entry: created, updated, renamed or deleted.
+ * One change to an entry: a create, update, rename or delete.
  *
- * @param timeNanos time of the event at its filer, in nanoseconds since 1970
- * @param before the entry before the change; empty if it was created
- * @param after the entry after the change; empty if it was deleted
- * @param signatures of the filers that have the change already
- * @param isFromOtherCluster whether a program for replication has made it
- * @param deletesData whether the data of the entry before is deleted
- * @param leftTo where the entry is now, if it was moved out of what is followed: for those who follow, it was deleted
+ * @param timeNanos the event's time on its filer, in nanoseconds since the epoch
+ * @param before the entry before the change; empty for a create
+ * @param after the entry after the change; empty for a delete
+ * @param signatures the signatures of the filers that already have the change
+ * @param isFromOtherCluster whether a replication process made the change
+ * @param deletesData whether the previous entry's data is deleted
+ * @param movedTo the entry's new path if it was moved out of the followed directory, which followers see as a delete
  */
 public record Change(
         long timeNanos, Optional<Located> before, Optional<Located> after, List<Integer> signatures, boolean isFromOtherCluster,
@@ -29,12 +29,12 @@ public record Change(
         if (before.isEmpty() && after.isEmpty()) throw new IllegalArgumentException("a change must have an old or a new entry");
     }
 
-    /** A change that this cluster has made itself. */
+    /** Creates a change that originated in this cluster. */
     public Change(long timeNanos, Optional<Located> before, Optional<Located> after, List<Integer> signatures) {
         this(timeNanos, before, after, signatures, false, true, Optional.empty());
     }
 
-    /** @return empty for a message that tells of no change. Source: docs/protocol/filer.md, Events */
+    /** Converts a metadata event, or returns empty if it describes no change. Source: docs/protocol/filer.md, Events */
     public static Optional<Change> of(SubscribeMetadataResponse event) {
         EventNotification change = event.getEventNotification();
         if (!change.hasOldEntry() && !change.hasNewEntry()) return Optional.empty();
@@ -46,7 +46,7 @@ public record Change(
                 change.getSignaturesList(), change.getIsFromOtherCluster(), change.getDeleteChunks(), Optional.empty()));
     }
 
-    /** A change to the current state of a path, independent of its previous state. */
+    /** Returns a change to a path's current state, independent of its previous state. */
     static Change toCurrent(String path, long timeNanos, Optional<Entry> current) {
         Located located = new Located(path, current.orElse(Entry.getDefaultInstance()));
         return current.isPresent()
@@ -58,12 +58,12 @@ public record Change(
         return new Located(directory.endsWith("/") ? directory + entry.getName() : directory + "/" + entry.getName(), entry);
     }
 
-    /** The path before and the path after, if they differ; else the one path. */
+    /** Returns the old and the new path, or a single path if they are the same. */
     public List<String> paths() {
         return Stream.of(before, after).flatMap(Optional::stream).map(Located::path).distinct().toList();
     }
 
-    /** Whether a directory is created, changed, renamed or deleted. */
+    /** Returns whether the changed entry is a directory. */
     public boolean isOfDirectory() {
         return after.or(() -> before).orElseThrow().entry().getIsDirectory();
     }

@@ -18,29 +18,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies changes at a target: in parallel, but those of one path in order. A change that fails again and again is moved to
- * {@link FailedPaths} and retried later with the current state of the path; {@link Attempts} has the rule. At most 4096 changes are in
- * memory; then callers block. Safe for all threads.
+ * Applies changes to a target in parallel, preserving the order for each path. A change that keeps failing is moved to
+ * {@link FailedPaths} and retried later with the path's current state; see {@link Attempts} for the rule. At most 4096
+ * changes are held in memory, after which callers block. Thread-safe.
  */
 final class ChangeApplier {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeApplier.class);
     private static final int RETRIES_PER_ROUND = 100;
     private static final long FIRST_RETRY_MILLIS = 200;
     private static final long MAX_RETRY_MILLIS = 6_000;
-    /** Memory for pending changes, in KiB. Each counts at least 16, so there are at most 4096. */
+    /** Memory budget for pending changes, in KiB. Each counts as at least 16, which caps them at 4096. */
     private static final int WINDOW_KIB = 64 << 10;
     private static final int MIN_KIB = 16;
 
     /**
-     * A consistent snapshot of the progress, to be stored.
+     * A consistent snapshot of the progress, for checkpointing.
      *
-     * @param offsetNanos every change up to it is applied or among the failed ones
-     * @param earliestNanos no earlier change will be applied any more
-     * @param failedVersion incremented when the failed paths change
+     * @param offsetNanos every change up to this time has been applied or recorded as failed
+     * @param earliestNanos no change before this time will be applied anymore
+     * @param failedVersion incremented whenever the failed paths change
      */
     record Progress(long offsetNanos, long earliestNanos, long failedVersion, ByteString failed) {}
 
-    /** Counters for log and status. */
+    /** Counters for logs and status. */
     record Counts(long applied, int pending, int failed, List<FailedPath> examples, long offsetNanos) {}
 
     private final String name;
@@ -52,7 +52,7 @@ final class ChangeApplier {
     private final Semaphore window = new Semaphore(WINDOW_KIB);
     private final Semaphore slots;
 
-    /** Guards what follows. */
+    /** Guards the fields below. */
     private final Object state = new Object();
     private final ChangeOrder order = new ChangeOrder();
     private final FailedPaths failures = new FailedPaths();
@@ -62,10 +62,12 @@ final class ChangeApplier {
     private boolean isPaused;
 
     /**
-     * @param parallel how many changes are applied at the same time
-     * @param offsetNanos every earlier change is applied or among the failed ones
-     * @param failed as {@link Progress} had it
-     * @param threads run one task each; interrupted at the end
+     * Creates an applier.
+     *
+     * @param parallel the number of changes to apply concurrently
+     * @param offsetNanos every earlier change has been applied or recorded as failed
+     * @param failed the failed paths from a stored {@link Progress}
+     * @param threads runs each task on its own thread, which is interrupted on shutdown
      */
     ChangeApplier(
             String name, FilerClient source, ChangeTarget target, int parallel, long offsetNanos, ByteString failed, Ticker ticker,
@@ -81,24 +83,32 @@ final class ChangeApplier {
         failures.restore(failed, ticker.nanos());
     }
 
-    /** Called when the log was read up to that time. */
+    /** Called when the log has been read up to the given time. */
     void passed(long timeNanos) {
         synchronized (state) {
             tracker.passed(timeNanos);
         }
     }
 
-    /** Adds the next change of the log; blocks while too many are pending. @param bytes its size in memory */
+    /**
+     * Adds the next change from the log, blocking while too many are pending.
+     *
+     * @param bytes its size in memory
+     */
     void take(Change change, int bytes) throws InterruptedException {
         submit(change, Kind.LOGGED, bytes);
     }
 
-    /** Adds an existing entry of the initial copy. @param timeNanos a time before which all changes are in the entry */
+    /**
+     * Adds an existing entry during the initial copy.
+     *
+     * @param timeNanos the entry reflects all changes before this time
+     */
     void copy(Located entry, long timeNanos, int bytes) throws InterruptedException {
         submit(new Change(timeNanos, Optional.empty(), Optional.of(entry), List.of()), Kind.COPY, bytes);
     }
 
-    /** Waits until all that was taken is applied or has failed. */
+    /** Waits until every submitted change has been applied or has failed. */
     void awaitAll() throws InterruptedException {
         synchronized (state) {
             while (copying + tracker.pending() > 0) state.wait();
@@ -149,17 +159,17 @@ final class ChangeApplier {
         });
     }
 
-    /** What came of an attempt. */
+    /** The outcome of an attempt. */
     private enum Outcome {
-        /** The change was applied or set apart. */
+        /** The change was applied or set aside. */
         DONE,
-        /** The target does not take this change now. */
+        /** The target rejected this change for now. */
         REFUSED,
-        /** The target takes nothing. */
+        /** The target accepts no changes at all. */
         AWAY
     }
 
-    /** Begins no more attempts, or goes on. */
+    /** Pauses or resumes new attempts. */
     void setPaused(boolean paused) {
         synchronized (state) {
             isPaused = paused;
@@ -173,21 +183,21 @@ final class ChangeApplier {
         }
     }
 
-    /** Makes all failed paths due. */
+    /** Makes all failed paths due for a retry. */
     void retryAll() {
         synchronized (state) {
             failures.retryAll(ticker.nanos());
         }
     }
 
-    /** Gives up a failed path until it changes. */
+    /** Stops retrying a failed path until it changes again. */
     void skip(String path) {
         synchronized (state) {
             if (failures.resolve(path)) LOG.info("{}: skipping {} on request; it will not be retried until it changes", name, path);
         }
     }
 
-    /** Waits for a slot, and for the end of a pause, which can begin meanwhile. */
+    /** Waits for a free slot and until processing is not paused; a pause can start during the wait. */
     private void awaitSlot() throws InterruptedException {
         while (true) {
             synchronized (state) {
@@ -203,7 +213,8 @@ final class ChangeApplier {
         awaitSlot();
         try {
             Outcome outcome = apply(step, attempts);
-            // Only a few changes ask a target that is away. But the others do not wait for one that is refused again and again.
+            // While the target is down, back off holding the slot, so that only a few changes probe it. A repeatedly
+            // rejected change releases its slot first, so that it does not block others.
             if (outcome == Outcome.AWAY) pause(attempts);
             return outcome;
         } finally {
@@ -257,7 +268,7 @@ final class ChangeApplier {
         } else if (!hasFailed) {
             target.apply(change);
         } else {
-            // The path may have changed since, so its current state is applied.
+            // The path may have changed since, so apply its current state.
             for (String path : change.paths()) target.apply(current(path, change.timeNanos()));
         }
     }
@@ -276,7 +287,11 @@ final class ChangeApplier {
         }
     }
 
-    /** @return false if there are too many failed paths already */
+    /**
+     * Records a change as failed.
+     *
+     * @return false if there are already too many failed paths
+     */
     private boolean recordFailure(Step step, Exception failure) {
         Change change = step.change;
         boolean isWaiting = failure instanceof NotYetException;
@@ -284,7 +299,7 @@ final class ChangeApplier {
         String reason = isWaiting ? FailedPaths.WAITING : message == null || message.isEmpty() ? failure.toString() : message;
         synchronized (state) {
             for (String path : change.paths()) {
-                // Somebody gave it up during this attempt.
+                // An operator skipped it during this attempt.
                 if (step.kind == Kind.RETRY && !failures.has(path)) continue;
                 if (failures.add(path, change.timeNanos(), reason, ticker.nanos())) continue;
                 if (isWaiting) {

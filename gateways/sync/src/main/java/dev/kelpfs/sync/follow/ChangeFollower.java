@@ -21,11 +21,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the change log of a filer and applies it at a target. The first start copies all existing entries first.
+ * Reads a filer's change log and applies it to a target. The first run begins with an initial copy of all existing
+ * entries.
  *
- * <p>Delivery is at least once: the stored offset is advanced only after changes were applied or recorded as failed, so
- * a restart may repeat a few. While the source or the target cannot be reached, the follower waits. Safe for all
- * threads.
+ * <p>Delivery is at least once: the stored offset advances only after changes have been applied or recorded as failed,
+ * so a restart may replay a few. The follower waits while the source or the target is unreachable. Thread-safe.
  */
 public final class ChangeFollower implements Follower, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeFollower.class);
@@ -35,12 +35,14 @@ public final class ChangeFollower implements Follower, AutoCloseable {
     private static final int ROUNDS_PER_REPORT = 60;
 
     /**
-     * @param source what is followed, for log and status, such as the address of a filer
-     * @param target where the changes go, likewise
-     * @param clientName by which the filer lists this follower
-     * @param clientId by which the filer knows it, chosen at random
-     * @param withheldSignature changes that this filer has already are not followed; 0 for all changes
-     * @param parallel how many changes are applied at the same time
+     * Follower settings.
+     *
+     * @param source source label for logs and status, such as a filer address
+     * @param target target label for logs and status
+     * @param clientName name under which the filer lists this follower
+     * @param clientId random id that identifies this follower to the filer
+     * @param withheldSignature signature of a filer; changes that it already has are skipped. 0 follows all changes
+     * @param parallel number of changes applied concurrently
      */
     public record Options(
             String source, String target, String clientName, int clientId, Scope scope, int withheldSignature, int parallel) {
@@ -58,12 +60,12 @@ public final class ChangeFollower implements Follower, AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final WaitReason waitReason;
     private final ChangeApplier applier;
-    /** Open as soon as it is known whether people want this to run. */
+    /** Released once the desired state (paused or running) has been loaded. */
     private final CountDownLatch known = new CountDownLatch(1);
     private volatile boolean isClosed;
     private volatile boolean isFirstCopy;
     private volatile @Nullable ChangeStream stream;
-    /** The offset that was stored last. Used by one thread at a time. */
+    /** Last stored offset. Accessed by one thread at a time. */
     private long savedOffset;
     private long savedFailures;
 
@@ -84,9 +86,9 @@ public final class ChangeFollower implements Follower, AutoCloseable {
     }
 
     /**
-     * Starts at the stored offset; without one, copies all existing entries first.
+     * Starts following at the stored offset. If there is none, copies all existing entries first.
      *
-     * @param source closed by its owner, after the follower
+     * @param source the source filer; the caller closes it after the follower
      * @throws IOException if the offset cannot be read
      */
     public static ChangeFollower start(
@@ -136,7 +138,7 @@ public final class ChangeFollower implements Follower, AutoCloseable {
         }
     }
 
-    /** A pause holds from the first change on, also after a restart. */
+    /** Loads the desired state, so that a pause takes effect before the first change, even after a restart. */
     private void learnWanted() throws InterruptedException {
         String report = ReportFiles.name(options.target(), options.scope().directory());
         while (true) {
@@ -152,7 +154,7 @@ public final class ChangeFollower implements Follower, AutoCloseable {
         }
     }
 
-    /** @return the time from which changes have to be followed */
+    /** Runs the initial copy and returns the timestamp from which to follow changes. */
     private long copyEverything() throws InterruptedException {
         LOG.info("{}: no stored offset; starting initial copy", options.name());
         while (true) {
@@ -198,9 +200,9 @@ public final class ChangeFollower implements Follower, AutoCloseable {
                 .build();
     }
 
-    /** @return the time up to which everything was read */
+    /** Processes an event and returns the timestamp up to which the log has been read. */
     private long take(SubscribeMetadataResponse event) throws InterruptedException {
-        // A heartbeat has no change.
+        // Heartbeats carry no change.
         if (!event.hasEventNotification()) return 0;
         boolean isKnown = options.withheldSignature() != 0
                 && event.getEventNotification().getSignaturesList().contains(options.withheldSignature());
@@ -224,7 +226,11 @@ public final class ChangeFollower implements Follower, AutoCloseable {
         }
     }
 
-    /** Stores the failed paths before the offset, because the offset is after them. @return false if that failed */
+    /**
+     * Persists progress. Failed paths are stored before the offset, because the offset has already moved past them.
+     *
+     * @return false if the write failed
+     */
     private synchronized boolean save() {
         Progress progress = applier.progress();
         try {
@@ -240,7 +246,7 @@ public final class ChangeFollower implements Follower, AutoCloseable {
         }
     }
 
-    /** Stops, and stores the offset. Running changes are interrupted, and repeated after the next start. */
+    /** Stops the follower and stores the offset. In-flight changes are interrupted and replayed on the next start. */
     @Override
     public void close() {
         isClosed = true;

@@ -8,19 +8,20 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Says which changes may be applied at the same time. Changes of one path are applied in their order. A change of a directory waits
- * for everything before it at and below its path, and everything after it there waits for it. All others are independent.
+ * Tracks dependencies between changes to determine which can be applied concurrently. Changes to the same path are
+ * applied in order. A directory change waits for all earlier changes at or below its path, and blocks all later ones
+ * there. All other changes are independent.
  *
- * <p>Not safe for several threads.
+ * <p>Not thread-safe.
  */
 final class ChangeOrder {
     /** The origin of a change. */
     enum Kind {
-        /** From the log of the source; the offset waits for it. */
+        /** Read from the source's log; holds back the offset until it completes. */
         LOGGED,
-        /** It failed before; the offset has passed it. */
+        /** Retry of a failed change; the offset has already moved past it. */
         RETRY,
-        /** An entry that was there before the source was followed. */
+        /** An existing entry, from the initial copy. */
         COPY
     }
 
@@ -28,9 +29,9 @@ final class ChangeOrder {
     static final class Step {
         final Change change;
         final Kind kind;
-        /** Memory accounted for it. */
+        /** Memory charged for this step, in KiB. */
         final int kib;
-        /** Whether changes below the path have to wait. */
+        /** True if this step blocks changes below its path. */
         private boolean holdsBelow;
         private int blockers;
         private final List<Step> dependents = new ArrayList<>();
@@ -50,7 +51,7 @@ final class ChangeOrder {
     /** The latest unfinished step of each path. */
     private final NavigableMap<String, Step> latest = new TreeMap<>();
 
-    /** Adds the next change. It may be applied as soon as its step is ready. */
+    /** Adds the next change. It can be applied as soon as the returned step is ready. */
     Step add(Change change, Kind kind, int kib) {
         Step step = new Step(change, kind, kib);
         Set<Step> before = new HashSet<>();
@@ -58,7 +59,7 @@ final class ChangeOrder {
             Step same = latest.get(path);
             if (same != null) {
                 before.add(same);
-                // If the unfinished step before it blocks changes below the path, this one does too.
+                // Inherit the block on descendants from the unfinished predecessor.
                 step.holdsBelow |= same.holdsBelow;
             }
             for (int slash = path.lastIndexOf('/'); slash > 0; slash = path.lastIndexOf('/', slash - 1)) {
@@ -74,7 +75,11 @@ final class ChangeOrder {
         return step;
     }
 
-    /** Removes a finished step. @return the steps that are ready now */
+    /**
+     * Removes a finished step.
+     *
+     * @return the steps that became ready
+     */
     List<Step> finish(Step step) {
         for (String path : step.change.paths()) latest.remove(path, step);
         List<Step> ready = new ArrayList<>();

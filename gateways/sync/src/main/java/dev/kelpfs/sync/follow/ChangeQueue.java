@@ -3,19 +3,22 @@ package dev.kelpfs.sync.follow;
 import java.io.IOException;
 import java.util.List;
 
-/** A message queue to which a filer has sent its changes. For one thread; only {@link #close} may come from another one. */
+/**
+ * A message queue to which a filer has published its changes. Not thread-safe, except that {@link #close} may be called
+ * from another thread.
+ */
 public interface ChangeQueue extends AutoCloseable {
-    /** For people, such as the name of a topic. */
+    /** Returns a display name, such as the topic name. */
     String name();
 
     /**
-     * The next changes. Waits a moment for them; there may be none.
+     * Polls for the next changes, blocking briefly. The result may be empty.
      *
-     * @throws IOException if the queue does not answer; it can be asked again
+     * @throws IOException if the queue is unavailable; the call can be retried
      */
     List<Change> next() throws IOException;
 
-    /** Tells the queue that all changes so far were dealt with, so that they do not come again after a restart. */
+    /** Acknowledges all changes returned so far, so that they are not redelivered after a restart. */
     void confirm() throws IOException;
 
     @Override

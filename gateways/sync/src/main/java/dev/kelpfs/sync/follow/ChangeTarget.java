@@ -3,36 +3,39 @@ package dev.kelpfs.sync.follow;
 import dev.kelpfs.sync.follow.Change.Located;
 import java.io.IOException;
 
-/** A destination of changes. Safe for all threads; calls may block. */
+/** A destination for changes. Thread-safe; calls may block. */
 public interface ChangeTarget {
-    /** Whether a change in the log of the source concerns this target. The others are left out. */
+    /** Returns whether a change in the source's log is relevant to this target. Other changes are skipped. */
     default boolean wants(Change change) {
         return true;
     }
 
     /**
-     * Applies a change. It may have been applied before, in whole or in part, and newer changes of the same path too; then the result
-     * must be the same.
+     * Applies a change. Must be idempotent: this change, and newer changes to the same path, may already have been
+     * applied in whole or in part.
      *
-     * @throws NotYetException if other changes have to come first
-     * @throws IOException if that was not possible; the change is tried again
+     * @throws NotYetException if other changes must be applied first
+     * @throws IOException if the change failed; it will be retried
      */
     void apply(Change change) throws IOException;
 
     /**
-     * Copies an existing entry of the source, as part of the initial copy. May be called again for the same entry if
-     * the initial copy was interrupted.
+     * Copies an existing source entry as part of the initial copy. May be called again for the same entry if the
+     * initial copy was interrupted.
      *
-     * @throws IOException if that was not possible; it is tried again
+     * @throws IOException if the copy failed; it will be retried
      */
     void copy(Located entry) throws IOException;
 
     /**
-     * Whether a failure looks as if the whole target was unavailable. Then the follower waits without limit, instead of recording the path
-     * as failed, unless the target goes on taking other changes.
+     * Returns whether a failure suggests that the whole target is unavailable. If so, the follower waits indefinitely
+     * instead of recording the path as failed, unless the target keeps accepting other changes.
      */
     boolean isOutage(IOException failure);
 
-    /** Called periodically: all later changes are newer than this time, in nanoseconds since 1970. */
+    /**
+     * Called periodically with a low watermark, in nanoseconds since the epoch: all later changes are newer than this
+     * time.
+     */
     default void passed(long timeNanos) {}
 }

@@ -10,16 +10,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Paths whose changes could not be applied. They do not block the offset, so they are stored beside it. Each is retried
- * with exponential backoff from 5 seconds to 5 minutes. Not safe for several threads.
+ * Paths whose changes could not be applied. They do not hold back the offset, so they are stored alongside it. Each is
+ * retried with exponential backoff from 5 seconds to 5 minutes. Not thread-safe.
  */
 final class FailedPaths {
-    /** With more failures the target itself is probably broken, and the follower waits. */
+    /** Maximum number of failed paths. Beyond this the target itself is probably broken, and the follower waits. */
     static final int MAX_PATHS = 10_000;
 
-    /** The reason of a path that has not failed, but has to wait for other changes. */
+    /** Reason recorded for a path that has not failed but is waiting for other changes. */
     static final String WAITING = "";
-    /** Half an hour in all. A directory stays if the target has entries of its own in it, which never go. */
+    /**
+     * Adds up to half an hour. A directory is kept if it contains entries that exist only on the target, since those
+     * are never deleted.
+     */
     private static final int MAX_WAITS = 11;
 
     private static final long FIRST_PAUSE_NANOS = 5_000_000_000L;
@@ -27,7 +30,11 @@ final class FailedPaths {
     private static final int MAX_REASON_CHARACTERS = 500;
     private static final int MAX_EXAMPLES = 100;
 
-    /** @param dueNanos ticker time of the next attempt */
+    /**
+     * A failed path and its retry schedule.
+     *
+     * @param dueNanos ticker time of the next attempt
+     */
     private record Failure(Item item, long dueNanos) {
         boolean isWaiting() {
             return item.getReason().equals(WAITING);
@@ -37,12 +44,17 @@ final class FailedPaths {
     private final Map<String, Failure> byPath = new LinkedHashMap<>();
     private long version;
 
-    /** Adds a path, or another failed attempt; forgets one that has waited for long. @return false if there are too many */
+    /**
+     * Records a failed attempt for a path. Drops the path if it has been waiting too long.
+     *
+     * @return false if there are too many failed paths
+     */
     boolean add(String path, long timeNanos, String reason, long nowNanos) {
         Failure known = byPath.get(path);
         if (known == null && byPath.size() >= MAX_PATHS) return false;
         boolean isWaiting = reason.equals(WAITING);
-        // Failures do not count as waits: the target may have been away for hours, with the other changes still to come.
+        // Failures do not count as waits: the target may have been down for hours, with the other changes still
+        // pending.
         int attempts = known == null || (isWaiting && !known.isWaiting()) ? 1 : known.item.getAttempts() + 1;
         if (isWaiting && attempts > MAX_WAITS) {
             resolve(path);
@@ -56,7 +68,11 @@ final class FailedPaths {
         return true;
     }
 
-    /** Removes a path that is up to date. @return whether it had failed before */
+    /**
+     * Removes a path that is now up to date.
+     *
+     * @return whether it had failed before
+     */
     boolean resolve(String path) {
         Failure known = byPath.remove(path);
         if (known == null) return false;
@@ -68,7 +84,7 @@ final class FailedPaths {
         return byPath.containsKey(path);
     }
 
-    /** The paths to retry now, at most this many. They are due again after their backoff. */
+    /** Returns up to {@code limit} paths that are due for a retry, and reschedules them after their backoff. */
     List<Item> takeDue(long nowNanos, int limit) {
         List<Item> due = new ArrayList<>();
         for (Map.Entry<String, Failure> each : byPath.entrySet()) {
@@ -81,7 +97,7 @@ final class FailedPaths {
         return due;
     }
 
-    /** Makes all paths due. */
+    /** Makes all paths due immediately. */
     void retryAll(long nowNanos) {
         byPath.replaceAll((path, failure) -> new Failure(failure.item, nowNanos));
     }
@@ -94,23 +110,23 @@ final class FailedPaths {
         return byPath.values().stream().map(Failure::item).toList();
     }
 
-    /** The oldest ones, for people. */
+    /** Returns the oldest failed paths, for display. */
     List<FailedPath> examples() {
         return byPath.values().stream().filter(each -> !each.isWaiting()).limit(MAX_EXAMPLES).map(Failure::item)
                 .map(item -> new FailedPath(item.getPath(), item.getReason(), item.getAttempts())).toList();
     }
 
-    /** How many there are, without those that only wait. */
+    /** Returns the number of failed paths, excluding those that are only waiting. */
     int failed() {
         return (int) byPath.values().stream().filter(each -> !each.isWaiting()).count();
     }
 
-    /** Incremented when the paths or their reasons change. */
+    /** Returns a counter that is incremented whenever the paths or their reasons change. */
     long version() {
         return version;
     }
 
-    /** The serialized form; empty for none. */
+    /** Returns the serialized form, which is empty if there are no paths. */
     ByteString encode() {
         return FailedChanges.newBuilder().addAllItems(all()).build().toByteString();
     }

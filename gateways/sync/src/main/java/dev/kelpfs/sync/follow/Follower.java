@@ -1,15 +1,15 @@
 package dev.kelpfs.sync.follow;
 
-/** What copies changes elsewhere, for those who watch and direct it. Safe for all threads. */
+/** Monitoring and control interface of a task that replicates changes to a target. Thread-safe. */
 public interface Follower {
     FollowerStatus status();
 
-    /** Applies no more changes, or goes on. What is being applied at this moment is still ended. */
+    /** Pauses or resumes replication. In-flight changes still run to completion. */
     void setPaused(boolean isPaused);
 
-    /** Tries the failed paths again at once; otherwise each waits for up to five minutes. */
+    /** Retries the failed paths immediately instead of waiting out their backoff of up to five minutes. */
     void retryFailed();
 
-    /** Does not try a failed path again before it changes. */
+    /** Stops retrying a failed path until it changes again. */
     void skip(String path);
 }

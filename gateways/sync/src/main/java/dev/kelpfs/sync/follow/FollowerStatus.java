@@ -6,19 +6,20 @@ import java.util.List;
 /**
  * Status of a follower.
  *
- * @param source what is followed, such as the address of a filer
- * @param target where the changes go
- * @param clientName by which the filer lists the follower
- * @param directory that is followed
- * @param problem why it waits; empty while it works
- * @param isPaused whether somebody wants it to apply nothing for now
- * @param applied changes since the start
- * @param pending changes that were read and are not applied yet
- * @param failed failed paths that will be retried
- * @param examples the oldest of the failed paths, at most 100
- * @param offsetNanos every change up to this time is applied or among the failed ones; nanoseconds since 1970, 0 before the first
- * @param lag age of the oldest change that is not applied
- * @param isFirstCopy whether everything that was there before is being copied; changes follow after that
+ * @param source source label, such as a filer address
+ * @param target target label
+ * @param clientName name under which the filer lists the follower
+ * @param directory directory being followed
+ * @param problem reason the follower is blocked; empty while it is healthy
+ * @param isPaused whether an operator has paused it
+ * @param applied number of changes applied since startup
+ * @param pending number of changes read but not yet applied
+ * @param failed number of failed paths that will be retried
+ * @param examples the oldest failed paths, at most 100
+ * @param offsetNanos time up to which every change is applied or recorded as failed, in nanoseconds since the epoch; 0
+ *     before the first change
+ * @param lag age of the oldest unapplied change
+ * @param isFirstCopy whether the initial copy of existing entries is in progress; changes are followed afterwards
  */
 public record FollowerStatus(
         String source, String target, String clientName, String directory, String problem, boolean isPaused, long applied, int pending,
@@ -27,7 +28,7 @@ public record FollowerStatus(
         examples = List.copyOf(examples);
     }
 
-    /** Source and target, such as {@code a:8888 -> b:8888}. */
+    /** Returns the source and target, such as {@code a:8888 -> b:8888}. */
     public String name() {
         return source + " -> " + target;
     }

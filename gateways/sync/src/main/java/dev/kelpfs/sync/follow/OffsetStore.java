@@ -10,10 +10,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Keeps the offset of a follower in the key-value store of a filer, under the key that programs of SeaweedFS use, and the paths
- * that failed beside it. Safe for all threads.
+ * Stores a follower's offset in a filer's key-value store, under the same key as the SeaweedFS tools, along with the
+ * failed paths. Thread-safe.
  *
- * <p>The offset is 8 bytes, big-endian: nanoseconds since 1970.
+ * <p>The offset is 8 bytes, big-endian: nanoseconds since the epoch.
  */
 public final class OffsetStore {
     private static final ByteString FAILED_PREFIX = ByteString.copyFromUtf8("failed-changes.");
@@ -26,36 +26,40 @@ public final class OffsetStore {
         this.key = key;
     }
 
-    /** 0 if none was stored. */
+    /** Returns the stored offset, or 0 if there is none. */
     long offsetNanos() throws IOException {
         ByteString value = filer.value(key);
         return value.size() < Long.BYTES ? 0 : value.asReadOnlyByteBuffer().getLong();
     }
 
-    /** The time of the oldest change that may still be applied: the offset, or an older failed change. */
+    /** Returns the time of the oldest change that may still be applied: the offset, or an older failed change. */
     public long earliestNanos() throws IOException {
         long earliest = offsetNanos();
         for (FailedChanges.Item item : FailedChanges.parseFrom(failed()).getItemsList()) earliest = Math.min(earliest, item.getTsNs());
         return earliest;
     }
 
-    /** If no offset is stored, sets one after all present changes, so that nothing is copied first. @param now time of the clock */
+    /**
+     * If no offset is stored, sets it past all existing changes so that the initial copy is skipped.
+     *
+     * @param now current wall-clock time
+     */
     public void skipPresent(Instant now) throws IOException {
         if (offsetNanos() != 0) return;
         long latest = filer.latestChangeNanos();
         setOffset(latest > 0 ? latest : EpochNanos.of(now));
     }
 
-    /** Sets the offset at which the next start begins. */
+    /** Sets the offset from which the next run starts. */
     public void setOffset(long nanos) throws IOException {
         filer.putValue(key, ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES).putLong(0, nanos)));
     }
 
     /**
-     * The time of a filer's latest change when the first copy began. It stays the same if the first copy has to begin again, so that
-     * changes made meanwhile are recognized.
+     * Returns the time of a filer's latest change when the initial copy began. The value survives a restart of the
+     * initial copy, so that changes made in the meantime are detected.
      *
-     * @param side names the filer: source or target
+     * @param side which filer: source or target
      */
     public long firstCopyNanos(String side, FilerClient of) throws IOException {
         ByteString sideKey = firstCopyKey(side);
@@ -66,7 +70,7 @@ public final class OffsetStore {
         return now;
     }
 
-    /** Forgets when the first copy began; called when its offset is stored. */
+    /** Clears the start time of the initial copy. Called once its offset is stored. */
     void endFirstCopy() throws IOException {
         for (String side : List.of("source", "target")) filer.putValue(firstCopyKey(side), ByteString.EMPTY);
     }

@@ -3,16 +3,20 @@ package dev.kelpfs.sync.follow;
 import java.util.TreeMap;
 
 /**
- * Computes the offset for a restart: every change up to it is finished, although changes finish out of order. Not safe
- * for several threads.
+ * Computes the restart offset: the time up to which every change has completed, even though changes complete out of
+ * order. Not thread-safe.
  */
 final class OffsetTracker {
-    /** Number of running changes by their time. */
+    /** Number of in-flight changes by timestamp. */
     private final TreeMap<Long, Integer> unfinished = new TreeMap<>();
     private int pending;
     private long seenNanos;
 
-    /** @param startNanos every change up to it is finished */
+    /**
+     * Creates a tracker.
+     *
+     * @param startNanos time up to which every change has completed
+     */
     OffsetTracker(long startNanos) {
         this.seenNanos = startNanos;
     }
@@ -28,12 +32,12 @@ final class OffsetTracker {
         pending--;
     }
 
-    /** Called when the log was read up to that time; changes that are not running are finished. */
+    /** Records that the log has been read up to this time. Changes that are not in flight count as complete. */
     void passed(long timeNanos) {
         seenNanos = Math.max(seenNanos, timeNanos);
     }
 
-    /** In nanoseconds since 1970. */
+    /** Returns the offset in nanoseconds since the epoch. */
     long offsetNanos() {
         return unfinished.isEmpty() ? seenNanos : unfinished.firstKey() - 1;
     }

@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the changes of a message queue at a target. Changes are confirmed in groups, when all of a group are applied or recorded as
- * failed; a restart may repeat one group. Safe for all threads.
+ * Applies changes from a message queue to a target. Changes are acknowledged in batches, once the whole batch is
+ * applied or recorded as failed, so a restart may replay one batch. Thread-safe.
  */
 public final class QueueFollower implements Follower, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(QueueFollower.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    /** Memory that a change counts for. */
+    /** Memory charged per change. */
     private static final int BYTES = 16 << 10;
 
     private final ChangeQueue queue;
@@ -50,13 +50,13 @@ public final class QueueFollower implements Follower, AutoCloseable {
     }
 
     /**
-     * Starts after the last confirmed change.
+     * Starts following after the last acknowledged change.
      *
-     * @param queue closed by its owner, after this
-     * @param source the filer that has sent the changes; closed by its owner, after this
-     * @param targetName for people
-     * @param failures keeps the paths that failed
-     * @param parallel how many changes are applied at the same time
+     * @param queue the queue to consume; the caller closes it after the follower
+     * @param source the filer that published the changes; the caller closes it after the follower
+     * @param targetName display name of the target
+     * @param failures store for the failed paths
+     * @param parallel number of changes applied concurrently
      */
     public static QueueFollower start(
             ChangeQueue queue, FilerClient source, ChangeTarget target, String targetName, Scope scope, OffsetStore failures, int parallel,
@@ -125,7 +125,7 @@ public final class QueueFollower implements Follower, AutoCloseable {
         applier.skip(path);
     }
 
-    /** The lag is not known, because the queue does not tell it. */
+    /** Returns the status without lag, which the queue does not report. */
     @Override
     public FollowerStatus status() {
         Counts counts = applier.counts();

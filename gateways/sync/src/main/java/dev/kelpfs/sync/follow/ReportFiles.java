@@ -3,18 +3,23 @@ package dev.kelpfs.sync.follow;
 import dev.kelpfs.entry.EntryPath;
 import java.time.Duration;
 
-/** Where followers tell about themselves: files of the filer that they follow, for those who watch and direct them. */
+/** Location of follower status reports: files on the source filer, used for monitoring and control. */
 public final class ReportFiles {
-    /** Has a file for each follower, with its status as JSON. No copy of the cluster takes it along. */
+    /** Holds one JSON status file per follower. Excluded from every copy of the cluster. */
     public static final EntryPath DIRECTORY = EntryPath.parse("/topics/.system/kelp/copies");
-    /** How often a follower reports. */
+    /** Interval between status reports. */
     public static final Duration PERIOD = Duration.ofSeconds(10);
-    /** Of the names of reports. */
+    /** File name suffix of reports. */
     public static final String ENDING = ".json";
 
     private ReportFiles() {}
 
-    /** The name of a report, the same after each start. @param target as the status has it @param directory likewise */
+    /**
+     * Returns a report's file name, which is stable across restarts.
+     *
+     * @param target the target, as in the status
+     * @param directory the directory, as in the status
+     */
     public static String name(String target, String directory) {
         return (target + " " + directory).replaceAll("[^A-Za-z0-9._-]+", "_") + ENDING;
     }

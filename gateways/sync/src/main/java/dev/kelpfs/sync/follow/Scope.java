@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The part of a filer that is followed: everything below a directory, without the contents of some directories below it. Unfinished
- * uploads of S3 clients never belong to it. Pure.
+ * The part of a filer's namespace that is followed: everything below a directory, minus the contents of excluded
+ * subdirectories. Incomplete S3 uploads are never in scope. Has no side effects.
  *
- * @param directory absolute; "/" for everything
- * @param excluded absolute paths of directories whose contents are left out
- * @param buckets the directory that holds the buckets of the filer
+ * @param directory absolute path; "/" for everything
+ * @param excluded absolute paths of directories whose contents are skipped
+ * @param buckets the filer's buckets directory
  */
 public record Scope(String directory, List<String> excluded, String buckets) {
-    /** Directories of a filer that hold credentials. Their contents must not leave the cluster as files or messages. */
+    /** Filer directories that hold credentials. Their contents must not leave the cluster as files or messages. */
     public static final List<String> SECRETS = SecretDirectories.ALL.stream().map(EntryPath::toString).toList();
     private static final String UPLOADS = ".uploads";
-    /** Directory of the filers' own logs. */
+    /** Directory of the filers' internal logs. */
     private static final String SYSTEM = "/topics/.system";
 
     public Scope {
@@ -32,7 +32,9 @@ public record Scope(String directory, List<String> excluded, String buckets) {
         return path.length() > 1 && path.endsWith("/") ? withoutSlash(path.substring(0, path.length() - 1)) : path;
     }
 
-    /** Restricts a change to this scope: an entry that is moved into it becomes a creation, one that is moved out a deletion. */
+    /**
+     * Restricts a change to this scope: a move into the scope becomes a create, and a move out of it becomes a delete.
+     */
     Optional<Change> restrict(Change change) {
         Optional<Located> before = change.before().filter(entry -> contains(entry.path()));
         Optional<Located> after = change.after().filter(entry -> contains(entry.path()));
@@ -53,7 +55,7 @@ public record Scope(String directory, List<String> excluded, String buckets) {
         return parts.length > 1 && parts[1].equals(UPLOADS);
     }
 
-    /** The directory of the bucket that contains this path; empty for a bucket itself. */
+    /** Returns the directory of the bucket that contains this path, or empty for a bucket itself. */
     public Optional<String> bucketOf(String path) {
         int slash = isBelow(path, buckets) ? path.indexOf('/', prefix(buckets).length()) : -1;
         return slash < 0 ? Optional.empty() : Optional.of(path.substring(0, slash));
@@ -67,12 +69,12 @@ public record Scope(String directory, List<String> excluded, String buckets) {
         return directory.equals("/") ? "/" : directory + "/";
     }
 
-    /** Common prefix of all paths in the scope. */
+    /** Returns the common prefix of all paths in the scope. */
     public String prefix() {
         return prefix(directory);
     }
 
-    /** The path that an entry of this scope has below another directory. */
+    /** Rebases a path in this scope onto another directory. */
     public String pathBelow(String otherDirectory, String path) {
         return prefix(withoutSlash(otherDirectory)) + path.substring(prefix().length());
     }

@@ -6,14 +6,21 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.List;
 
-/** Visits all entries in a scope, each directory before its entries. One page of each open directory is in memory. */
+/**
+ * Walks all entries in a scope, visiting each directory before its children. Holds one page per open directory in
+ * memory.
+ */
 public final class ScopeWalk {
     private static final int PAGE = 1000;
 
-    /** Takes one entry. */
+    /** Callback for each entry. */
     @FunctionalInterface
     public interface Visitor {
-        /** @param bytes its size in memory */
+        /**
+         * Visits one entry.
+         *
+         * @param bytes the entry's size in memory
+         */
         void visit(Located entry, int bytes) throws IOException, InterruptedException;
     }
 

@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Objects of buckets with versioning. A backup or another storage has the latest version of each under its key, and none of those that were
- * deleted.
+ * Resolves objects in versioned buckets. A backup or remote storage holds the latest version of each object under its
+ * key, and omits deleted objects.
  *
  * <p>Source: docs/protocol/s3.md, Versions on the filer.
  *
- * @param buckets the directory that holds the buckets of the filer
+ * @param buckets the filer's buckets directory
  */
 public record VersionedObjects(FilerClient filer, String buckets) {
     private static final String SUFFIX = ".versions";
@@ -27,7 +27,7 @@ public record VersionedObjects(FilerClient filer, String buckets) {
     private static final int PAGE = 1000;
     private static final int LONGEST_NAME = 255 - SUFFIX.length();
 
-    /** The path of the object to which an entry belongs; empty if that has no versions. */
+    /** Returns the path of the object that an entry belongs to, or empty if that object is not versioned. */
     public Optional<String> objectOf(String path, boolean isDirectory) throws IOException {
         if (!path.startsWith(buckets + "/")) return Optional.empty();
         int slash = path.indexOf('/', buckets.length() + 1);
@@ -37,17 +37,17 @@ public record VersionedObjects(FilerClient filer, String buckets) {
             if (next < 0) next = path.length();
             if (path.startsWith(SUFFIX, next - SUFFIX.length())) return Optional.of(path.substring(0, next - SUFFIX.length()));
         }
-        // Objects whose names leave no room for the suffix have no versions.
+        // An object whose name is too long to take the suffix cannot have versions.
         boolean canHave = !isDirectory && path.substring(path.lastIndexOf('/') + 1).getBytes(UTF_8).length <= LONGEST_NAME;
         return canHave && filer.find(path + SUFFIX).isPresent() ? Optional.of(path) : Optional.empty();
     }
 
-    /** Whether this is the directory with the versions of an object. */
+    /** Returns whether the path is the object's versions directory. */
     public static boolean isFolder(String path, String object) {
         return path.equals(object + SUFFIX);
     }
 
-    /** The latest version; empty if it is a delete marker, or there is none. */
+    /** Returns the latest version, or empty if there is none or it is a delete marker. */
     public Optional<Entry> latest(String object) throws IOException {
         // An object whose key ends in a slash is a directory.
         if (object.endsWith("/")) return Optional.empty();
@@ -59,7 +59,7 @@ public record VersionedObjects(FilerClient filer, String buckets) {
         return (named.isPresent() ? named : newest(object, plain)).filter(version -> !text(version, DELETE_MARKER).equals("true"));
     }
 
-    /** Whether one of the versions of an object, or what is at its own path, is like that. */
+    /** Returns whether any version of the object, or the entry at its own path, matches the predicate. */
     public boolean hasVersion(String object, Predicate<Entry> like) throws IOException {
         if (filer.find(object).filter(entry -> !entry.getIsDirectory()).filter(like).isPresent()) return true;
         String last = "";
@@ -72,7 +72,10 @@ public record VersionedObjects(FilerClient filer, String buckets) {
         return false;
     }
 
-    /** If the directory names nothing that exists. */
+    /**
+     * Finds the newest version by listing. Fallback for when the versions directory does not point to an existing
+     * entry.
+     */
     private Optional<Entry> newest(String object, Optional<Entry> plain) throws IOException {
         Optional<Entry> newest = plain;
         String last = "";

@@ -3,19 +3,27 @@ package dev.kelpfs.sync.follow;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The current reason why a follower waits, if any. Logs when it changes. Safe for all threads. */
+/** Tracks why a follower is blocked, if it is, and logs each change of reason. Thread-safe. */
 final class WaitReason {
     private static final Logger LOG = LoggerFactory.getLogger(WaitReason.class);
 
     private final String name;
     private volatile String current = "";
 
-    /** @param name of the follower */
+    /**
+     * Creates a tracker.
+     *
+     * @param name the follower's name
+     */
     WaitReason(String name) {
         this.name = name;
     }
 
-    /** @param party {@code source} or {@code target} */
+    /**
+     * Records the failure that blocks the follower.
+     *
+     * @param party {@code source} or {@code target}
+     */
     void waitsFor(String party, Exception failure) {
         String text = party + ": " + failure.getMessage();
         if (!text.equals(current)) LOG.warn("{}: waiting for the {}", name, text);
@@ -28,7 +36,7 @@ final class WaitReason {
         LOG.info("{}: the {} has recovered", name, party);
     }
 
-    /** The current reason; empty if there is none. */
+    /** Returns the current reason, or an empty string if there is none. */
     String current() {
         return current;
     }

@@ -20,34 +20,39 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What people want a follower to do. It lies beside the report of the follower, which reads it before its first change; its process looks
- * for it every few seconds. It holds until it is changed, also for the next start.
+ * The state that an operator has requested for a follower. Stored next to the follower's report; the follower reads it
+ * before its first change, and its process polls it every few seconds. It remains in effect until changed, even across
+ * restarts.
  *
- * @param isPaused whether no changes are applied
- * @param retried when somebody last wanted the failed paths to be tried again; 1970 for never
- * @param skipped failed paths that are not tried again before they change, with the time at which somebody wanted that
+ * @param isPaused whether applying changes is paused
+ * @param retried when a retry of the failed paths was last requested; the epoch if never
+ * @param skipped failed paths that are not retried until they change, with the time of each request
  */
 public record WantedState(boolean isPaused, Instant retried, Map<String, Instant> skipped) {
     public static final WantedState USUAL = new WantedState(false, Instant.EPOCH);
     private static final JsonMapper JSON = new JsonMapper();
-    /** The follower has obeyed long before so many more are wanted. */
+    /** Maximum number of skipped paths. The follower acts on a skip long before this many more are requested. */
     private static final int MOST_SKIPPED = 100;
 
     public WantedState {
         skipped = Map.copyOf(skipped);
     }
 
-    /** Without skipped paths. */
+    /** Creates a state with no skipped paths. */
     public WantedState(boolean isPaused, Instant retried) {
         this(isPaused, retried, Map.of());
     }
 
-    /** Its file. @param report name of the report, as {@link ReportFiles#name} has it */
+    /**
+     * Returns the path of the state file.
+     *
+     * @param report report name, as returned by {@link ReportFiles#name}
+     */
     public static EntryPath path(String report) {
         return ReportFiles.DIRECTORY.child(report.substring(0, report.length() - ReportFiles.ENDING.length()) + ".wanted");
     }
 
-    /** Reads the file at the filer that is followed. */
+    /** Reads the state file from the source filer. */
     public static WantedState find(FilerClient filer, String report) throws IOException {
         Optional<Entry> file = filer.find(path(report).toString());
         if (file.isEmpty()) return USUAL;
@@ -56,7 +61,7 @@ public record WantedState(boolean isPaused, Instant retried, Map<String, Instant
         }
     }
 
-    /** The same, with one more path that is not tried again. */
+    /** Returns a copy with one more skipped path. */
     public WantedState skipping(String path, Instant now) {
         Map<String, Instant> all = new HashMap<>(skipped);
         if (all.size() >= MOST_SKIPPED) all.values().remove(Collections.min(all.values()));
@@ -64,12 +69,12 @@ public record WantedState(boolean isPaused, Instant retried, Map<String, Instant
         return new WantedState(isPaused, retried, all);
     }
 
-    /** The paths that somebody wants to be skipped since an earlier state. */
+    /** Returns the paths that were marked as skipped since an earlier state. */
     public List<String> skippedSince(WantedState before) {
         return skipped.keySet().stream().filter(path -> !Objects.equals(skipped.get(path), before.skipped.get(path))).toList();
     }
 
-    /** Reads its content. What is no JSON counts as nothing wanted. */
+    /** Parses the file content. Invalid JSON yields the default state. */
     public static WantedState parse(ByteString content) {
         try {
             JsonNode wanted = JSON.readTree(content.toStringUtf8());
@@ -84,7 +89,7 @@ public record WantedState(boolean isPaused, Instant retried, Map<String, Instant
         }
     }
 
-    /** The content of the file. */
+    /** Returns the file content. */
     public ByteString content() {
         return ByteString.copyFromUtf8(JsonObject.of(json -> json.put("paused", isPaused).put("retried", retried.getEpochSecond())
                 .raw("skipped", JsonText.array(skipped.entrySet().stream().map(each -> JsonObject.of(one -> one

@@ -1,4 +1,4 @@
-/** Reads the change log of a filer and applies it at a target. Start at {@link dev.kelpfs.sync.follow.ChangeFollower}. */
+/** Reads a filer's change log and applies it to a target. Start at {@link dev.kelpfs.sync.follow.ChangeFollower}. */
 @NullMarked
 package dev.kelpfs.sync.follow;
 

@@ -16,8 +16,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 
 /**
- * Tells queues of the files and directories that are there already, as if they had just been created: a new receiver hears of changes
- * only. Directories with credentials are left out. Used once.
+ * Publishes existing files and directories to queues as if they had just been created, because a new receiver otherwise
+ * sees only changes. Directories with credentials are skipped. Single-use.
  */
 public final class ExistingEntries {
     private static final int MOST_NAMED = 10;
@@ -25,7 +25,7 @@ public final class ExistingEntries {
     private final List<NotificationQueue> queues;
     private final int parallel;
     private final Semaphore free;
-    /** Guarded by this, as all below. */
+    /** Guarded by {@code this}, as are all fields below. */
     @GuardedBy("this")
     private Optional<IOException> outage = Optional.empty();
     @GuardedBy("this")
@@ -38,11 +38,11 @@ public final class ExistingEntries {
     private long files;
 
     /**
-     * How far it came.
+     * Outcome of a run.
      *
-     * @param refusals how many a receiver did not want
-     * @param refused the first of them, with their reasons
-     * @param outage why it ended early; empty if all were sent
+     * @param rejections number of entries that a receiver rejected
+     * @param rejected the first rejected entries, with reasons
+     * @param outage the failure that ended the run early; empty if all entries were sent
      */
     public record Told(long directories, long files, long refusals, List<String> refused, Optional<IOException> outage) {
         public Told {
@@ -57,9 +57,9 @@ public final class ExistingEntries {
     }
 
     /**
-     * Sends everything below a directory.
+     * Publishes all entries below a directory.
      *
-     * @param queues closed by their owner
+     * @param queues the destination queues; the caller closes them
      * @throws IOException if the filer cannot be read
      */
     public static Told tell(FilerClient filer, String directory, List<NotificationQueue> queues) throws IOException, InterruptedException {

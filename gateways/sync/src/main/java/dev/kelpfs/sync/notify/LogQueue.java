@@ -3,7 +3,7 @@ package dev.kelpfs.sync.notify;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes each change into the log of the process, as JSON without contents and keys of files. */
+/** Writes each change to the process log as JSON, omitting file contents and encryption keys. */
 final class LogQueue implements NotificationQueue {
     private static final Logger LOG = LoggerFactory.getLogger(LogQueue.class);
 
@@ -24,6 +24,6 @@ final class LogQueue implements NotificationQueue {
 
     @Override
     public void close() {
-        // The log belongs to the process.
+        // Nothing to close: the process owns the log.
     }
 }

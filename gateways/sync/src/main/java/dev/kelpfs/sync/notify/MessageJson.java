@@ -10,8 +10,9 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Writes a protobuf message as JSON the way Go programs do, which receivers of SeaweedFS expect: fields by their names in the
- * protocol, all integers as numbers, enums as numbers, bytes in base64, and no empty fields. Protobuf's own JSON differs in each.
+ * Serializes a protobuf message to JSON the way Go does, which is what SeaweedFS receivers expect: proto field names,
+ * all integers and enums as numbers, bytes as base64, and empty fields omitted. Protobuf's canonical JSON mapping
+ * differs on each of these points.
  */
 final class MessageJson {
     private MessageJson() {}

@@ -2,22 +2,22 @@ package dev.kelpfs.sync.notify;
 
 import java.io.IOException;
 
-/** Takes messages about anything that has a key. Safe for all threads; calls may block. */
+/** A sink for arbitrary keyed messages. Thread-safe; calls may block. */
 public interface MessageQueue extends AutoCloseable {
     /**
-     * Returns when the receiver has the message.
+     * Sends a message and blocks until the receiver has it.
      *
-     * @param key messages of the same key stay in order, if each is sent after the one before
-     * @throws NotificationQueue.RefusedException if the receiver does not want this one message; others may follow
-     * @throws GoneException if it wants no messages any more
-     * @throws IOException if it does not answer, or takes nothing
+     * @param key ordering key; messages with the same key stay in order if they are sent sequentially
+     * @throws NotificationQueue.RejectedException if the receiver rejects this message; others can still be sent
+     * @throws GoneException if the receiver no longer accepts messages
+     * @throws IOException if the receiver does not respond or accepts nothing
      */
     void send(String key, String json) throws IOException;
 
     @Override
     void close();
 
-    /** The receiver says that it is gone for good. */
+    /** Signals that the receiver has reported itself permanently gone. */
     final class GoneException extends IOException {
         private static final long serialVersionUID = 1L;
 

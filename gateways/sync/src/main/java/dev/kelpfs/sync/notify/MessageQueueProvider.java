@@ -5,18 +5,18 @@ import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.TextFileReader;
 
 /**
- * Opens queues for messages of one kind, whose client library is apart from the program. Found by {@link java.util.ServiceLoader}, so it
- * has a public constructor without parameters.
+ * Opens message queues of one type whose client library is packaged separately. Loaded by
+ * {@link java.util.ServiceLoader}, so implementations need a public no-argument constructor.
  */
 public interface MessageQueueProvider {
-    /** The section that has its settings, such as {@code notification.nats}. */
+    /** Returns the configuration section, such as {@code notification.nats}. */
     String section();
 
     /**
-     * Opens the queue, which need not be reachable now.
+     * Opens the queue, which need not be reachable yet.
      *
-     * @param files reads certificates
-     * @throws ConfigurationException if a setting is wrong; the message names its key
+     * @param files reader for certificate files
+     * @throws ConfigurationException if a setting is invalid; the message names its key
      */
     MessageQueue openMessages(Configuration configuration, TextFileReader files) throws ConfigurationException;
 }

@@ -9,13 +9,13 @@ import dev.kelpfs.wire.filer.FileChunk;
 import java.util.Locale;
 
 /**
- * A change as receivers get it.
+ * A change as delivered to receivers.
  *
- * @param key the path before the change, or after it if there was nothing before
- * @param message the event, as {@code SubscribeMetadata} has it
+ * @param key the path before the change, or the new path for a create
+ * @param message the event, as delivered by {@code SubscribeMetadata}
  */
 public record Notification(String key, Type type, EventNotification message) {
-    /** What has happened. */
+    /** The event type. */
     public enum Type {
         CREATE,
         UPDATE,
@@ -48,13 +48,13 @@ public record Notification(String key, Type type, EventNotification message) {
         return slash == 0 ? "/" : path.substring(0, slash);
     }
 
-    /** The path after the change; the key if it was deleted. */
+    /** Returns the path after the change, or the key for a delete. */
     String pathAfter() {
         String parent = message.getNewParentPath();
         return message.hasNewEntry() ? (parent.equals("/") ? "/" : parent + "/") + message.getNewEntry().getName() : key;
     }
 
-    /** The same without contents of small files and keys of encrypted ones, which do not belong in a log. */
+    /** Returns a copy without inline file contents and encryption keys, which must not be logged. */
     Notification forLog() {
         EventNotification.Builder clean = message.toBuilder();
         if (clean.hasOldEntry()) clean.setOldEntry(withoutSecrets(clean.getOldEntry()));
@@ -68,7 +68,10 @@ public record Notification(String key, Type type, EventNotification message) {
         return clean.build();
     }
 
-    /** One line: {@code key}, {@code event_type} and {@code message}, whose fields have their names of the protocol. */
+    /**
+     * Returns one line of JSON with {@code key}, {@code event_type} and {@code message}; the message uses proto field
+     * names.
+     */
     String json() {
         return JsonObject.of(json ->
                 json.put("key", key).put("event_type", type.text()).raw("message", MessageJson.of(message)));

@@ -2,31 +2,33 @@ package dev.kelpfs.sync.notify;
 
 import java.io.IOException;
 
-/** A receiver of changes. Safe for all threads; calls may block. */
+/** A receiver of change notifications. Thread-safe; calls may block. */
 public interface NotificationQueue extends AutoCloseable {
-    /** The kind, as its section of {@code notification.toml} names it. The stored offset depends on it. */
+    /**
+     * Returns the queue type, as named by its section in {@code notification.toml}. The stored offset is keyed by it.
+     */
     String name();
 
-    /** How many changes are sent at the same time. */
+    /** Returns the number of changes that are sent concurrently. */
     int parallel();
 
-    /** Whether it is told of this change. */
+    /** Returns whether this queue should be notified of the change. */
     default boolean wants(Notification change) {
         return true;
     }
 
     /**
-     * Returns when the receiver has the change.
+     * Sends a change and blocks until the receiver has it.
      *
-     * @throws RefusedException if the receiver does not want this one change; others may follow
-     * @throws IOException if it does not answer, or takes nothing; it is sent again
+     * @throws RejectedException if the receiver rejects this change; others can still be sent
+     * @throws IOException if the receiver does not respond or accepts nothing; the change is resent
      */
     void send(Notification change) throws IOException;
 
     @Override
     void close();
 
-    /** The receiver is there, and has refused one change. */
+    /** Signals that the receiver is reachable but rejected one change. */
     final class RefusedException extends IOException {
         private static final long serialVersionUID = 1L;
 

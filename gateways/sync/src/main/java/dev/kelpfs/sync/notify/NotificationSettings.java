@@ -17,15 +17,15 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads the queues of {@code notification.toml}. Source: docs/protocol/configuration.md, Keys. */
+/** Reads the queue settings from {@code notification.toml}. Source: docs/protocol/configuration.md, Keys. */
 public final class NotificationSettings {
     private static final String WEBHOOK = "notification.webhook";
     private static final String KAFKA = "notification.kafka";
     private static final int MOST_SECONDS = 300;
-    /** For messages, whose senders count on an early end. */
+    /** Maximum timeout for messages, whose senders rely on failing promptly. */
     private static final int MOST_MESSAGE_SECONDS = 60;
 
-    /** The keys that are read here. */
+    /** Configuration keys read by this class. */
     public static final List<KnownKey> KEYS = Stream.of(
                     KnownKey.read("notification.log", "enabled"),
                     KnownKey.read(KAFKA, "enabled", "hosts", "topic", "sasl_enabled", "sasl_mechanism", "sasl_username", "sasl_password",
@@ -36,7 +36,11 @@ public final class NotificationSettings {
 
     private NotificationSettings() {}
 
-    /** Opens all queues that are enabled. @throws ConfigurationException if a setting of one is wrong; the message names its key */
+    /**
+     * Opens all enabled queues.
+     *
+     * @throws ConfigurationException if a setting is invalid; the message names its key
+     */
     public static List<NotificationQueue> open(Configuration configuration) throws ConfigurationException {
         List<NotificationQueue> queues = new ArrayList<>();
         if (configuration.flag("notification.log.enabled", false)) queues.add(new LogQueue());
@@ -48,10 +52,11 @@ public final class NotificationSettings {
     }
 
     /**
-     * Opens the queue to which a filer has sent its changes, to read them.
+     * Opens a consumer for the queue to which a filer has published its changes.
      *
-     * @param reader each reader gets all changes; after a restart, those that it has not confirmed
-     * @throws ConfigurationException if no queue is enabled that can be read, or a setting is wrong
+     * @param reader consumer name; each consumer gets all changes, and after a restart those that it has not
+     *     acknowledged
+     * @throws ConfigurationException if no readable queue is enabled, or a setting is invalid
      */
     public static ChangeQueue openSource(Configuration configuration, String reader) throws ConfigurationException {
         if (configuration.flag(KAFKA + ".enabled", false)) return provider(QueueProvider.class, KAFKA).openSource(configuration, reader);
@@ -59,12 +64,12 @@ public final class NotificationSettings {
     }
 
     /**
-     * Opens a queue for messages of other kinds than the changes of a filer. It gives up a message after a minute at the latest.
+     * Opens a queue for messages other than filer changes. Sending a message times out after at most a minute.
      *
      * @param kind {@code webhook}, {@code kafka}, {@code nats} or {@code amqp}
-     * @param configuration with the keys of the section {@code notification.<kind>}; it need not be enabled
-     * @param files reads certificates
-     * @throws ConfigurationException if there is no such kind, or a setting is wrong
+     * @param configuration holds the keys of section {@code notification.<kind>}, which need not be enabled
+     * @param files reader for certificate files
+     * @throws ConfigurationException if the kind is unknown, or a setting is invalid
      */
     public static MessageQueue openMessages(String kind, Configuration configuration, TextFileReader files)
             throws ConfigurationException {
@@ -101,14 +106,14 @@ public final class NotificationSettings {
             boolean isHttp = "http".equals(endpoint.getScheme()) || "https".equals(endpoint.getScheme());
             if (isHttp && endpoint.getHost() != null) return endpoint;
         } catch (URISyntaxException unreadable) {
-            // The text itself is left out here: its path is a secret of many services.
+            // Do not echo the URL: many services embed a secret in the path.
             throw new ConfigurationException(
                     WEBHOOK + ".endpoint is not a valid URL: " + unreadable.getReason() + " at position " + unreadable.getIndex(), unreadable);
         }
         throw new ConfigurationException(WEBHOOK + ".endpoint must be a URL with a scheme and host, such as https://example.com/hook");
     }
 
-    /** Other characters cannot be sent in a header. The message must not show the token. */
+    /** Checks that the token can be sent in a header. The error message must not reveal the token. */
     private static String token(String text) throws ConfigurationException {
         if (text.chars().allMatch(c -> c > ' ' && c <= '~')) return text;
         throw new ConfigurationException(WEBHOOK + ".bearer_token must contain only printable ASCII characters, without spaces or line breaks");

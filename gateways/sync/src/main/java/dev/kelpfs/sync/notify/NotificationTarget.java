@@ -19,7 +19,10 @@ final class NotificationTarget implements ChangeTarget {
         return queue.wants(Notification.of(change));
     }
 
-    /** What is tried again is the state of a path, which has another type than the change, so that the choice was made before. */
+    /**
+     * Sends without filtering again: a retry carries the path's current state, whose event type differs from that of
+     * the original change.
+     */
     @Override
     public void apply(Change change) throws IOException {
         queue.send(Notification.of(change));
@@ -30,7 +33,10 @@ final class NotificationTarget implements ChangeTarget {
         throw new IllegalStateException("only changes are sent, not existing entries");
     }
 
-    /** A receiver that does not answer gets the same change until it takes it. */
+    /**
+     * Treats everything but a rejection as an outage, so an unresponsive receiver gets the same change until it accepts
+     * it.
+     */
     @Override
     public boolean isOutage(IOException failure) {
         return !(failure instanceof RefusedException);

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Sends every change of a filer to queues, at least once, and those of one path in order. What a receiver has not taken yet is in the
- * change log of the filer, which is kept for 30 days, so a restart or a receiver that is away loses nothing and needs no memory. A change
- * that a receiver refuses is set apart and sent again later, with the state that the path has then. Directories with credentials are left
- * out. Safe for all threads.
+ * Publishes every filer change to queues, at least once and in order per path. Undelivered changes stay in the filer's
+ * change log, which is retained for 30 days, so a restart or a receiver outage loses nothing and uses no memory. A
+ * change that a receiver rejects is queued for retry and later resent with the path's state at that time. Directories
+ * with credentials are skipped. Thread-safe.
  */
 public final class Notifications implements AutoCloseable {
     private final FilerClient filer;
@@ -30,10 +30,10 @@ public final class Notifications implements AutoCloseable {
     }
 
     /**
-     * Starts with the changes after the last one that a queue has taken; a new queue gets those from now on.
+     * Resumes each queue after the last change that it accepted. A new queue receives changes from now on.
      *
-     * @param filer closed with this, also if this fails; the queues, too
-     * @throws IOException if the filer does not answer
+     * @param filer closed along with this instance, or if this call fails; so are the queues
+     * @throws IOException if the filer does not respond
      */
     public static Notifications start(
             FilerClient filer, List<NotificationQueue> queues, InstantSource clock, Ticker ticker, RandomGenerator random)
@@ -59,7 +59,7 @@ public final class Notifications implements AutoCloseable {
         }
     }
 
-    /** One for each queue. */
+    /** Returns the status of each queue. */
     public List<FollowerStatus> status() {
         return followers.stream().map(ChangeFollower::status).toList();
     }

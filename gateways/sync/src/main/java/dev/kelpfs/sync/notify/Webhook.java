@@ -16,9 +16,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Posts messages to a URL. An answer of 2xx means that the receiver has the message. */
+/** Posts messages to a URL. A 2xx response acknowledges the message. */
 final class Webhook implements MessageQueue {
-    /** Answers about the body of the request. All others are about the receiver or its address, which somebody can mend. */
+    /**
+     * Status codes that reject the request body. All others indicate a problem with the receiver or its address, which
+     * an operator can fix.
+     */
     private static final Set<Integer> REFUSALS = Set.of(400, 413, 415, 422);
     private static final int GONE = 410;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
@@ -26,12 +29,16 @@ final class Webhook implements MessageQueue {
     private final URI endpoint;
     private final String token;
     private final Duration timeout;
-    /** The endpoint without its path, which is a secret of many services; for messages. */
+    /** Endpoint for error messages, without the path, which is a secret for many services. */
     private final String receiver;
     private final HttpClient http = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT).followRedirects(HttpClient.Redirect.NEVER).build();
 
-    /** @param token sent as bearer token; empty for none */
+    /**
+     * Creates a webhook.
+     *
+     * @param token the bearer token; empty for none
+     */
     Webhook(URI endpoint, String token, Duration timeout) {
         this.endpoint = endpoint;
         this.token = token;
@@ -53,7 +60,7 @@ final class Webhook implements MessageQueue {
     }
 
     private int status(HttpRequest request) throws IOException {
-        // The timeout of the request ends when the headers are there; this one includes the body.
+        // The request timeout only covers the response headers; this one also covers the body.
         CompletableFuture<HttpResponse<Void>> answer = http.sendAsync(request, BodyHandlers.discarding());
         try {
             return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS).statusCode();

@@ -10,9 +10,11 @@ final class WebhookQueue implements NotificationQueue {
     private final Options options;
 
     /**
-     * @param parallel requests at the same time
-     * @param types empty for all
-     * @param prefixes of paths; empty for all
+     * Delivery settings.
+     *
+     * @param parallel number of concurrent requests
+     * @param types event types to send; empty for all
+     * @param prefixes path prefixes to send; empty for all
      */
     record Options(int parallel, Set<Notification.Type> types, List<String> prefixes) {
         Options {
@@ -21,7 +23,11 @@ final class WebhookQueue implements NotificationQueue {
         }
     }
 
-    /** @param webhook closed with this */
+    /**
+     * Creates a queue.
+     *
+     * @param webhook closed along with this queue
+     */
     WebhookQueue(Webhook webhook, Options options) {
         this.webhook = webhook;
         this.options = options;
@@ -43,7 +49,10 @@ final class WebhookQueue implements NotificationQueue {
                 && (options.prefixes.isEmpty() || options.prefixes.stream().anyMatch(prefix -> isBelow(change, prefix)));
     }
 
-    /** Many programs write a file elsewhere, and rename it when it is complete. */
+    /**
+     * Matches the old or the new path, because many applications write a file elsewhere and rename it when it is
+     * complete.
+     */
     private static boolean isBelow(Notification change, String prefix) {
         return change.key().startsWith(prefix) || change.pathAfter().startsWith(prefix);
     }

@@ -1,6 +1,6 @@
 /**
- * Sends the changes of a filer to other programs. Start at {@link dev.kelpfs.sync.notify.Notifications}; each kind of receiver is a
- * {@link dev.kelpfs.sync.notify.NotificationQueue}.
+ * Publishes filer changes to external systems. Start at {@link dev.kelpfs.sync.notify.Notifications}; each receiver
+ * type is a {@link dev.kelpfs.sync.notify.NotificationQueue}.
  */
 @NullMarked
 package dev.kelpfs.sync.notify;

@@ -19,20 +19,20 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * Makes a bucket at a remote storage for each new bucket of a filer, and writes the changes of all mounted buckets back, until it is
- * closed. Buckets that were there before and are not mounted stay as they are. Safe for all threads.
+ * Creates a remote bucket for each new filer bucket and writes back changes in all mounted buckets, until closed.
+ * Existing buckets that are not mounted are left alone. Thread-safe.
  */
 public final class BucketGateway implements AutoCloseable {
     private static final int PARALLEL = 32;
 
     /**
-     * Settings.
+     * Gateway settings.
      *
-     * @param storage at which buckets are made; empty for the only one, or the one that the filer names as primary
-     * @param hasRandomSuffix whether names of remote buckets get a random number, as many names are taken
-     * @param isWanted tells for the name of a new bucket whether it gets a remote one
-     * @param bytesPerSecond the most to upload; 0 for no limit
-     * @param from time from which changes are written back, instead of the stored offset
+     * @param storage remote storage in which buckets are created; empty selects the only one, or the filer's primary
+     * @param hasRandomSuffix whether to append a random number to remote bucket names, since many names are taken
+     * @param isWanted decides by name whether a new bucket gets a remote bucket
+     * @param bytesPerSecond upload rate limit; 0 for unlimited
+     * @param from time from which to write back changes, overriding the stored offset
      */
     public record Options(
             String storage, boolean hasRandomSuffix, Predicate<String> isWanted, long bytesPerSecond, Optional<Instant> from) {}
@@ -45,7 +45,11 @@ public final class BucketGateway implements AutoCloseable {
         this.mounts = mounts;
     }
 
-    /** @param filer closed by its owner, after this */
+    /**
+     * Starts the gateway.
+     *
+     * @param filer the caller closes it after the gateway
+     */
     public static BucketGateway start(FilerClient filer, Options options, InstantSource clock, Ticker ticker, RandomGenerator random)
             throws IOException {
         String configured = filer.configuration().getDirBuckets();
@@ -72,7 +76,7 @@ public final class BucketGateway implements AutoCloseable {
         return WriteBack.offsetKey(scope.directory());
     }
 
-    /** What applies the changes. */
+    /** Returns the follower that applies the changes. */
     public Follower follower() {
         return follower;
     }

@@ -17,13 +17,13 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes remote buckets for new buckets of the filer. All that happens below them is left to the target for files. */
+/** Creates remote buckets for new filer buckets. Changes inside a bucket are delegated to the file target. */
 final class BucketTarget implements ChangeTarget {
     private static final Logger LOG = LoggerFactory.getLogger(BucketTarget.class);
-    /** So that the name has at most 63 characters with the suffix. */
+    /** Keeps the name within 63 characters once the suffix is added. */
     private static final int MAX_NAME = 58;
     private static final int PAGE = 1000;
-    /** Where S3 gateways keep unfinished uploads. */
+    /** Directory in which S3 gateways keep incomplete uploads. */
     private static final String UPLOADS = ".uploads";
 
     private final FilerClient filer;
@@ -54,8 +54,8 @@ final class BucketTarget implements ChangeTarget {
     }
 
     /**
-     * Whether a bucket was deleted and made again after this change of a file in it. The remote bucket keeps what the old one had; the
-     * files of the new one must not get there.
+     * Returns whether the file's bucket was deleted and recreated after this change. The remote bucket keeps the old
+     * bucket's contents and must not receive files from the new one.
      */
     private boolean isOfEarlierBucket(Change change) throws IOException {
         String path = change.after().or(change::before).orElseThrow().path();
@@ -91,8 +91,8 @@ final class BucketTarget implements ChangeTarget {
     }
 
     /**
-     * Whether a path is mounted for a bucket that this change has deleted or renamed. By now there may be a new bucket of the same name,
-     * and if the change is applied again after a restart, the mount may be that of the new one.
+     * Returns whether the path is mounted for a bucket that this change deleted or renamed. A new bucket with the same
+     * name may exist by now, and if the change is replayed after a restart, the mount may belong to that new bucket.
      */
     private boolean hasLostBucket(Change change, String path) throws IOException {
         boolean isLeft = change.after().isEmpty() || change.isRename();
@@ -112,8 +112,8 @@ final class BucketTarget implements ChangeTarget {
         if (!isOurs || !options.isWanted().test(name)) return;
         boolean isMounted = mounts.isMounted(directory.path());
         if (!isMounted) mountNew(directory, name, origin(change));
-        // If the storage was not ready at first, files were stored here meanwhile, and their changes have passed. The creation comes again
-        // if not all of them could be copied.
+        // If the storage was initially unavailable, files may have been written in the meantime and their changes
+        // already consumed. The create event is retried unless all of them are copied.
         if (!isMounted || change.before().isEmpty()) copyFiles(directory.path());
     }
 

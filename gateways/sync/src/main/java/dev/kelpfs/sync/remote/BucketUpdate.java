@@ -26,19 +26,19 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Brings the bucket of a mounted directory once to what the directory has, for where nobody runs a {@link WriteBack}. Objects and files
- * are compared by their names when it is opened. For one thread.
+ * One-time sync of a mounted directory to its bucket, for deployments that do not run a {@link WriteBack}. Objects and
+ * files are compared by name when the update is opened. Not thread-safe.
  */
 public final class BucketUpdate implements AutoCloseable {
     private final FilerClient filer;
     private final Mounts mounts;
     private final String directory;
-    /** Of the objects; the key is the prefix of theirs. */
+    /** Location of the objects; its key is their common key prefix. */
     private final Location place;
     private final String buckets;
     private final VersionedObjects versions;
     private final WriteBackTarget target;
-    /** The tags of the objects, by the paths of their files. */
+    /** Object ETags by file path. */
     private final Map<String, String> objects = new TreeMap<>();
     private final Set<String> present = new HashSet<>();
     private final List<String> uploads = new ArrayList<>();
@@ -56,10 +56,10 @@ public final class BucketUpdate implements AutoCloseable {
     /**
      * Compares a directory with its bucket.
      *
-     * @param directory mounted, or below one that is
-     * @param replaces whether files are uploaded that the bucket has already, too
-     * @param isWanted chooses the files to upload
-     * @throws IOException also if it is not mounted
+     * @param directory a mounted directory, or a directory below one
+     * @param replaces whether to also upload files that already exist in the bucket
+     * @param isWanted selects the files to upload
+     * @throws IOException on failure, including if the directory is not mounted
      */
     public static BucketUpdate of(FilerClient filer, String directory, boolean replaces, Predicate<Entry> isWanted, Ticker ticker)
             throws IOException, InterruptedException {
@@ -88,7 +88,7 @@ public final class BucketUpdate implements AutoCloseable {
         });
     }
 
-    /** Objects with other names have no files, and are not known here. */
+    /** Returns whether the name is a valid, normalized path. Objects with other names have no files and are ignored. */
     private static boolean isPath(String path) {
         try {
             return EntryPath.parse(path).toString().equals(path);
@@ -117,14 +117,14 @@ public final class BucketUpdate implements AutoCloseable {
         if ((!isThere || (replaces && !EntryContent.isRemoteOnly(file))) && isWanted.test(file)) uploads.add(path);
     }
 
-    /** The paths of the files to upload. */
+    /** Returns the paths of the files to upload. */
     public List<String> uploads() {
         return List.copyOf(uploads);
     }
 
     /**
-     * The paths of objects that have no file. All names of the filer are read: a file that was moved elsewhere, or has another name there,
-     * may have its content only in its object.
+     * Returns the paths of objects that have no file. Scans the filer's entire namespace, because a file that was moved
+     * elsewhere, or is linked there under another name, may have its content only in the object.
      */
     public List<String> surplus() throws IOException, InterruptedException {
         Set<String> unneeded = new TreeSet<>(objects.keySet());
@@ -140,12 +140,12 @@ public final class BucketUpdate implements AutoCloseable {
         return List.copyOf(unneeded);
     }
 
-    /** Uploads a file as it is now, whatever the bucket has at its place. */
+    /** Uploads a file's current content, overwriting whatever the bucket has under its key. */
     public void upload(String path) throws IOException {
         target.upload(path);
     }
 
-    /** Deletes an object that has no file, unless it was replaced since, or has got one. */
+    /** Deletes an object that has no file, unless it has since been replaced or the file now exists. */
     public void delete(String path) throws IOException {
         Location object = mounts.now().locate(path).orElseThrow(() -> new IOException(path + " is no longer mounted"));
         if (filer.find(path).isEmpty()) target.deleteIfSame(object, objects.getOrDefault(path, ""));

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the latest version of each object of a bucket with versioning at the storage, under its key. Nothing is noted in the entries: older
- * versions have no object there. Safe for all threads.
+ * Keeps the latest version of each object in a versioned bucket under its key in remote storage. Nothing is recorded in
+ * the entries, since older versions have no remote object. Thread-safe.
  */
 final class LatestVersions {
     private static final Logger LOG = LoggerFactory.getLogger(LatestVersions.class);
@@ -33,10 +33,14 @@ final class LatestVersions {
     private final ByteRate rate;
     private final VersionedObjects versions;
     private final RemovedVersions removed = new RemovedVersions();
-    /** Locks of objects, by their hashes. */
+    /** Per-object locks, striped by hash. */
     private final Object[] objects = new Object[64];
 
-    /** @param buckets the directory that holds the buckets of the filer */
+    /**
+     * Creates an instance.
+     *
+     * @param buckets the filer's buckets directory
+     */
     LatestVersions(FilerClient filer, Mounts mounts, ByteRate rate, String buckets) {
         this.filer = filer;
         this.mounts = mounts;
@@ -45,7 +49,11 @@ final class LatestVersions {
         Arrays.setAll(objects, i -> new Object());
     }
 
-    /** Applies a change of an object with versions. @return false if it is of something else */
+    /**
+     * Applies a change to a versioned object.
+     *
+     * @return false if the change does not affect a versioned object
+     */
     boolean apply(Change change) throws IOException {
         if (change.before().isPresent() && !change.isOfDirectory()) {
             Located before = change.before().get();
@@ -56,15 +64,15 @@ final class LatestVersions {
         return isOfVersions;
     }
 
-    /** The same for an entry that was there before. */
+    /** Like {@link #apply(Change)}, but for an existing entry. */
     boolean copy(Located entry) throws IOException {
         return apply(entry.path(), entry.entry().getIsDirectory(), false, false);
     }
 
     private boolean apply(String path, boolean isDirectory, boolean isDeleted, boolean deletes) throws IOException {
         Optional<String> object = versions.objectOf(path, isDirectory);
-        // With each new version, the directory changes, too, which says which one is the latest. A deleted one may still be at the storage,
-        // which only its own change tells.
+        // Each new version also updates the directory, which points to the latest one. A deleted version may still be
+        // in remote storage, which only its own change event reveals.
         boolean decides = object.isPresent() && (isDeleted || VersionedObjects.isFolder(path, object.get()) || path.equals(object.get()));
         if (decides) bringUpToDate(object.get(), deletes);
         return object.isPresent();
@@ -91,7 +99,11 @@ final class LatestVersions {
         }
     }
 
-    /** Uploads the latest version, whatever the storage has at its place. @return false if this is no object with versions */
+    /**
+     * Uploads the latest version, overwriting whatever the storage has under its key.
+     *
+     * @return false if the object is not versioned
+     */
     boolean upload(String object) throws IOException {
         Optional<String> known = versions.objectOf(object, false);
         if (known.isEmpty()) return false;
@@ -118,12 +130,15 @@ final class LatestVersions {
                 EntryContent.size(version) == there.bytes() && (hasOpaqueTag(there) || hasTag(version, there.etag())));
     }
 
-    /** Whether the tag of an object says nothing of its content: it was uploaded in parts, or its storage gives other tags than hashes. */
+    /**
+     * Returns whether an object's ETag is not a content hash, either because of a multipart upload or because the
+     * storage uses another kind of ETag.
+     */
     static boolean hasOpaqueTag(RemoteObject there) {
         return !MD5.matcher(there.etag()).matches();
     }
 
-    /** The tag that the S3 gateway has noted; empty for none. */
+    /** Returns the ETag recorded by the S3 gateway, or an empty string if there is none. */
     static String gatewayTag(Entry version) {
         return version.getExtendedOrDefault(GATEWAY_TAG, ByteString.EMPTY).toStringUtf8().replace("\"", "");
     }

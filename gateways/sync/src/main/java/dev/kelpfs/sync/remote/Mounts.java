@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The mounts and storages of a filer, read again for each call. Safe for all threads. */
+/** A filer's mounts and remote storages, re-read on every call. Thread-safe. */
 final class Mounts implements AutoCloseable {
     private static final int MODE = 0600;
     private static final int PAGE = 1000;
@@ -42,10 +42,10 @@ final class Mounts implements AutoCloseable {
     }
 
     /**
-     * The bucket for which a directory was mounted.
+     * Identifies the bucket for which a directory was mounted.
      *
-     * @param changeNanos time of the change that led to it, in nanoseconds since 1970
-     * @param createdSeconds creation time of the bucket, which tells it from a later one of the same name
+     * @param changeNanos time of the change that caused the mount, in nanoseconds since the epoch
+     * @param createdSeconds bucket creation time, which distinguishes it from a later bucket with the same name
      */
     record Origin(long changeNanos, long createdSeconds) {}
 
@@ -60,7 +60,7 @@ final class Mounts implements AutoCloseable {
         filer.putValue(originKey(directory), ByteString.EMPTY);
     }
 
-    /** Empty if another program has mounted the directory. */
+    /** Returns the origin of a mount, or empty if another tool mounted the directory. */
     Optional<Origin> origin(String directory) throws IOException {
         ByteString value = filer.value(originKey(directory));
         if (value.size() != 2 * Long.BYTES) return Optional.empty();
@@ -80,7 +80,7 @@ final class Mounts implements AutoCloseable {
                         .setFileMode(MODE).setMtime(seconds).setCrtime(seconds).setFileSize(mapping.getSerializedSize()))).build());
     }
 
-    /** The storage for new buckets: the one that is named as primary, or the only one. */
+    /** Returns the storage for new buckets: the configured primary, or the only one. */
     String primaryStorage() throws IOException {
         String primary = mapping().getPrimaryBucketStorageName();
         if (!primary.isEmpty()) return primary;
@@ -94,12 +94,12 @@ final class Mounts implements AutoCloseable {
         return now().all().containsKey(directory);
     }
 
-    /** Whether a remote bucket, or a part of it, is mounted anywhere. */
+    /** Returns whether a remote bucket, or any part of it, is mounted anywhere. */
     boolean hasBucket(String storage, String bucket) throws IOException {
         return now().all().values().stream().anyMatch(each -> each.getName().equals(storage) && each.getBucket().equals(bucket));
     }
 
-    /** The bucket of a mounted directory, for log and status. */
+    /** Returns the remote location of a mounted directory, for logs and status. */
     String nameOf(String directory) throws IOException {
         RemoteStorageLocation location = now().all().get(directory);
         return location == null ? "" : location.getName() + "/" + location.getBucket() + location.getPath();

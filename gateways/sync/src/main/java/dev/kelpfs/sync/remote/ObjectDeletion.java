@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the objects of files that have gone. The content of a file that was never read is only in its object. So if the file has only
- * another name now, its content is fetched first; if that name is not known, the object stays.
+ * Deletes the objects of removed files. The content of a file that was never read exists only in its object, so if the
+ * file was merely renamed, its content is fetched first. If the new name is unknown, the object is kept.
  */
 final class ObjectDeletion {
     private static final Logger LOG = LoggerFactory.getLogger(ObjectDeletion.class);
@@ -34,7 +34,11 @@ final class ObjectDeletion {
         this.notes = notes;
     }
 
-    /** @param gone a file that is not in the mounted directory any more */
+    /**
+     * Deletes a removed file's object, if it is safe to do so.
+     *
+     * @param removed a file that is no longer in the mounted directory
+     */
     void follow(Change change, Located gone) throws IOException {
         Entry file = gone.entry();
         String etag = file.getRemoteEntry().getRemoteETag();
@@ -42,10 +46,10 @@ final class ObjectDeletion {
         RemoteMounts now = mounts.now();
         Optional<String> mount = now.directoryOf(gone.path());
         if (mount.isEmpty() || filer.find(gone.path()).isPresent()) return;
-        // Files that were removed by an unmount of the directory must not be deleted at the storage.
+        // Files that were removed by unmounting the directory must not be deleted from remote storage.
         Optional<Entry> directory = filer.find(mount.get());
         if (directory.isEmpty() || !isAfterMount(change, directory.get().getAttributes())) return;
-        // All names of a hard link share the stored facts about an object, which can belong to another of these names.
+        // All hard links to a file share its object metadata, which may refer to a different link.
         boolean isLink = !file.getHardLinkId().isEmpty();
         Location object = (isLink ? now.locate(gone.path()) : now.locate(gone.path(), file)).orElseThrow();
         if (hasNoReader(change, file, object)) deleteIfSame(object, etag);
@@ -53,7 +57,10 @@ final class ObjectDeletion {
                 gone.path());
     }
 
-    /** Programs of SeaweedFS store only the second in which they have mounted a directory. What happened within it is left alone. */
+    /**
+     * Returns whether the change happened after the mount. SeaweedFS stores the mount time with one-second precision,
+     * so changes within that second are ignored.
+     */
     private static boolean isAfterMount(Change change, FuseAttributes directory) {
         if (directory.getCrtimeNs() == 0) return change.timeNanos() / EpochNanos.PER_SECOND > directory.getCrtime();
         return change.timeNanos() > EpochNanos.of(directory.getCrtime(), directory.getCrtimeNs());
@@ -72,9 +79,9 @@ final class ObjectDeletion {
     }
 
     /**
-     * Makes a file that has left the mounted directory independent of its object.
+     * Detaches a file that has left the mounted directory from its object.
      *
-     * @return false if it is not there any more
+     * @return false if the file no longer exists
      */
     private boolean isOnItsOwn(String path, Entry file, Location object) throws IOException {
         Optional<Entry> found = filer.find(path);
@@ -90,7 +97,9 @@ final class ObjectDeletion {
         };
     }
 
-    /** Deletes an object, unless it was replaced by another program, or another file of a mounted directory has it. */
+    /**
+     * Deletes an object, unless another client has replaced it or another file in a mounted directory references it.
+     */
     void deleteIfSame(Location object, String etag) throws IOException {
         RemoteStorage storage = mounts.storage(object.storage());
         Optional<RemoteObject> found = storage.find(object.bucket(), object.key());

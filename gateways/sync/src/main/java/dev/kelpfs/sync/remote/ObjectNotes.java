@@ -24,22 +24,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stores in the entries of files what is known of their objects, unless their content was changed in the meantime.
+ * Records remote object metadata in file entries, unless the file content has changed in the meantime.
  *
  * <p>Source: docs/protocol/filer.md, Remote storage.
  */
 record ObjectNotes(FilerClient filer) {
     private static final String GATEWAY_TAG = "Seaweed-X-Amz-ETag";
 
-    /** What became of a note. */
+    /** Result of an update. */
     enum Outcome {
         STORED,
-        /** The file has another content now. */
+        /** The file content has changed. */
         CHANGED,
         DELETED
     }
 
-    /** The object has the content of the file. */
+    /** Records that the object matches the file's content. */
     Outcome hasContent(String path, Entry file, Location at, RemoteObject object) throws IOException {
         long written = file.getChunksList().stream().mapToLong(FileChunk::getModifiedTsNs).max().orElse(0);
         long same = Math.max(written, object.modifiedEpochSeconds() * EpochNanos.PER_SECOND);
@@ -47,7 +47,7 @@ record ObjectNotes(FilerClient filer) {
                 path, file, noted(file, at).setRemoteEntry(remote(at, object).setLastLocalSyncTsNs(same)).build(), true);
     }
 
-    /** The file gets the content of the object instead of its own. */
+    /** Replaces the file's content with the object's. */
     Outcome takesContent(String path, Entry file, Location at, RemoteObject object) throws IOException {
         Entry.Builder replaced = ContentAttributes.remove(noted(file, at)).clearChunks().clearContent();
         replaced.getAttributesBuilder().clearMd5().setFileSize(object.bytes()).setMtime(object.modifiedEpochSeconds()).clearMtimeNs();
@@ -55,15 +55,15 @@ record ObjectNotes(FilerClient filer) {
     }
 
     /**
-     * The object has an earlier content of the file that was uploaded from here. The next upload may replace it, because no other program
-     * has changed it.
+     * Records that the object holds an earlier version of the file, uploaded from this cluster. The next upload may
+     * overwrite it, because no other client has changed it.
      */
     Outcome hasEarlierContent(String path, Entry file, Location at, RemoteObject object) throws IOException {
         return update(path, file, noted(file, at)
                 .setRemoteEntry(RemoteEntry.newBuilder().setStorageName(at.storage()).setRemoteETag(object.etag())).build(), true);
     }
 
-    /** The file has nothing to do with a remote storage any more. Its content must be here. */
+    /** Detaches the file from remote storage. Its content must be stored locally. */
     Outcome detach(String path, Entry file) throws IOException {
         return update(path, file, file.toBuilder().clearRemoteEntry().removeExtended(RemoteMounts.OBJECT_ATTRIBUTE).build(), false);
     }
@@ -77,7 +77,11 @@ record ObjectNotes(FilerClient filer) {
                 .setRemoteMtime(object.modifiedEpochSeconds());
     }
 
-    /** @param isOurs whether the change is not to be written back */
+    /**
+     * Updates the entry if its content is unchanged.
+     *
+     * @param isOurs whether to exclude this change from write-back
+     */
     private Outcome update(String path, Entry before, Entry after, boolean isOurs) throws IOException {
         int slash = path.lastIndexOf('/');
         UpdateEntryRequest.Builder request = UpdateEntryRequest.newBuilder()
@@ -98,7 +102,7 @@ record ObjectNotes(FilerClient filer) {
         WriteCondition.Builder same = WriteCondition.newBuilder()
                 .addClauses(Clause.newBuilder().setKind(Kind.IF_CHUNKS_EQUAL).addAllFids(ids));
         if (file.getContent().isEmpty()) return same.build();
-        // Without chunks, files with other contents in their entries look the same.
+        // A chunk comparison cannot distinguish files with inline content.
         Clause.Builder tag = Clause.newBuilder().setKind(Kind.IF_ETAG_MATCH);
         Optional.ofNullable(file.getExtendedMap().get(GATEWAY_TAG)).ifPresent(known -> tag.addEtags(known.toStringUtf8()));
         EntryContent.etag(file).ifPresent(tag::addEtags);

@@ -7,13 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The versions of objects that were deleted or replaced here lately. The storage may still have one of them, which is told by this from
- * what another program has stored there. Safe for all threads.
+ * Object versions that were recently deleted or replaced locally. Remote storage may still hold one of them; this cache
+ * distinguishes it from an object written by another client. Thread-safe.
  */
 final class RemovedVersions {
     private static final int MOST = 10_000;
 
-    /** The tags are those that the S3 gateway and the filer know; empty for none. */
+    /** A removed version with its S3 gateway and filer ETags, each empty if unknown. */
     private record Version(String object, long bytes, String gatewayTag, String filerTag) {
         boolean is(String object, RemoteObject there) {
             boolean hasTag = there.etag().equals(gatewayTag) || there.etag().equals(filerTag);
@@ -31,7 +31,7 @@ final class RemovedVersions {
     };
 
     synchronized void add(String object, Entry version) {
-        // A repeated change says only that the path did not exist.
+        // A retried change only indicates that the path did not exist.
         if (version.getName().isEmpty()) return;
         versions.put(new Version(
                 object, EntryContent.size(version), LatestVersions.gatewayTag(version), EntryContent.etag(version).orElse("")), true);

@@ -5,8 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The ETags of the objects whose files were replaced here lately, by path. A file that is stored anew says nothing of the object that the
- * old one had; with its ETag, a replacement here is told from one by another program at the storage. Safe for all threads.
+ * ETags of objects whose files were recently overwritten locally, by path. An overwritten file loses its reference to
+ * the old object, so the ETag is needed to distinguish a local overwrite from a remote one by another client.
+ * Thread-safe.
  */
 final class ReplacedObjects {
     private static final int MOST = 10_000;
@@ -20,7 +21,11 @@ final class ReplacedObjects {
         }
     };
 
-    /** @param before a file before its change */
+    /**
+     * Records the ETag of a file's object.
+     *
+     * @param before the file before the change
+     */
     synchronized void add(Located before) {
         String etag = before.entry().getRemoteEntry().getRemoteETag();
         if (!etag.isEmpty()) etags.put(before.path(), etag);

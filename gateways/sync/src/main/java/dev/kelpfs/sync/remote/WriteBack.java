@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Writes the changes of one mounted directory back to its bucket: first the changes since the last run, then every new
- * change, until it is closed. Safe for all threads.
+ * Writes changes in one mounted directory back to its bucket: first those since the last run, then each new change,
+ * until closed. Thread-safe.
  */
 public final class WriteBack implements AutoCloseable {
     private static final int PARALLEL = 32;
@@ -38,9 +38,11 @@ public final class WriteBack implements AutoCloseable {
     }
 
     /**
-     * @param filer closed by its owner, after this
-     * @param bytesPerSecond the most to upload; 0 for no limit
-     * @param from time from which changes are written back, instead of the stored offset
+     * Starts writing back.
+     *
+     * @param filer the caller closes it after this instance
+     * @param bytesPerSecond upload rate limit; 0 for unlimited
+     * @param from time from which to write back changes, overriding the stored offset
      * @throws IOException if the directory is not mounted
      */
     public static WriteBack start(
@@ -60,7 +62,7 @@ public final class WriteBack implements AutoCloseable {
         return new WriteBack(follower, mounts, scope.directory());
     }
 
-    /** {@code remote.sync.} and the second four bytes of a digest, as SeaweedFS has it. */
+    /** Returns the key that SeaweedFS uses: {@code remote.sync.} followed by the second four bytes of the digest. */
     static ByteString offsetKey(String directory) {
         byte[] digest = Md5.of(directory.getBytes(StandardCharsets.UTF_8));
         return ByteString.copyFromUtf8("remote.sync.").concat(ByteString.copyFrom(digest, 4, 4));
@@ -70,7 +72,7 @@ public final class WriteBack implements AutoCloseable {
         return EpochNanos.of(time);
     }
 
-    /** What applies the changes. */
+    /** Returns the follower that applies the changes. */
     public Follower follower() {
         return follower;
     }
@@ -79,7 +81,7 @@ public final class WriteBack implements AutoCloseable {
         return follower.status();
     }
 
-    /** Whether the directory is still mounted. */
+    /** Returns whether the directory is still mounted. */
     public boolean isMounted() throws IOException {
         return mounts.isMounted(directory);
     }

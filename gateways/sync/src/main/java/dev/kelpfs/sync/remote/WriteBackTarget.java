@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Uploads, moves and deletes objects as their files change. After an upload, tag and time of the object are stored in the entry of the
- * file, so that the next start does not upload it again. If an object was replaced by another program while its file was changed here, the
- * later change stays.
+ * Uploads, moves and deletes objects as their files change. After an upload, the object's ETag and timestamp are stored
+ * in the file's entry so that it is not uploaded again after a restart. If another client replaced an object while its
+ * file was changed locally, the last write wins.
  */
 final class WriteBackTarget implements ChangeTarget {
     private static final Logger LOG = LoggerFactory.getLogger(WriteBackTarget.class);
@@ -36,7 +36,11 @@ final class WriteBackTarget implements ChangeTarget {
     private final LatestVersions versions;
     private final ReplacedObjects replaced = new ReplacedObjects();
 
-    /** @param buckets the directory that holds the buckets of the filer */
+    /**
+     * Creates a target.
+     *
+     * @param buckets the filer's buckets directory
+     */
     WriteBackTarget(FilerClient filer, Mounts mounts, ByteRate rate, String buckets) {
         this.versions = new LatestVersions(filer, mounts, rate, buckets);
         this.filer = filer;
@@ -66,7 +70,7 @@ final class WriteBackTarget implements ChangeTarget {
         else deletion.follow(change, change.before().orElseThrow());
     }
 
-    /** Uploads a file, or the latest version of an object, whatever the storage has at its place. */
+    /** Uploads a file or an object's latest version, overwriting whatever the storage has under its key. */
     void upload(String path) throws IOException {
         if (versions.upload(path)) return;
         Optional<Entry> file = filer.find(path).filter(entry -> !entry.getIsDirectory());
@@ -78,14 +82,18 @@ final class WriteBackTarget implements ChangeTarget {
         if (!known.equals(place)) deletion.deleteIfSame(known, file.get().getRemoteEntry().getRemoteETag());
     }
 
-    /** Deletes an object, unless it was replaced, or has a file. */
+    /** Deletes an object, unless it was replaced or a file references it. */
     void deleteIfSame(Location object, String etag) throws IOException {
         deletion.deleteIfSame(object, etag);
     }
 
-    /** @param changedSeconds when the file was changed */
+    /**
+     * Writes a file back to remote storage.
+     *
+     * @param changedSeconds time of the change
+     */
     private void put(Located file, long changedSeconds) throws IOException {
-        // The current entry includes later changes; their events will find nothing to do.
+        // The current entry already includes later changes, so their events will be no-ops.
         Optional<Entry> now = filer.find(file.path());
         if (now.isEmpty() || now.get().getIsDirectory()) return;
         Optional<Location> target = mounts.now().locate(file.path());
@@ -102,7 +110,7 @@ final class WriteBackTarget implements ChangeTarget {
             }
             case MOVE -> move(storage, file.path(), entry, known, target.get());
         }
-        // The old object is deleted last, so that the content is never missing.
+        // Delete the old object last, so that the content is never missing.
         if (!known.equals(target.get())) deletion.deleteIfSame(known, entry.getRemoteEntry().getRemoteETag());
     }
 
@@ -114,9 +122,10 @@ final class WriteBackTarget implements ChangeTarget {
     }
 
     /**
-     * Whether another program has replaced the object after the file was changed here. Then the file gets the content of the object.
+     * Returns whether another client replaced the object after the local change. If so, the file adopts the object's
+     * content.
      *
-     * @param file as the change left it, which may have been uploaded before a crash
+     * @param file the file as of the change; it may have been uploaded before a crash
      */
     private boolean isOverruled(RemoteStorage storage, Located file, Entry entry, Location target, long changedSeconds) throws IOException {
         Optional<RemoteObject> there = storage.find(target.bucket(), target.key());
@@ -143,13 +152,13 @@ final class WriteBackTarget implements ChangeTarget {
         note(path, entry, target, object);
     }
 
-    /** If the file was deleted in the meantime, the object is deleted, too. */
+    /** Records the object in the file's entry. If the file was deleted in the meantime, deletes the object too. */
     private void note(String path, Entry entry, Location target, RemoteObject object) throws IOException {
         switch (notes.hasContent(path, entry, target, object)) {
             case STORED -> { }
             case DELETED -> deletion.deleteIfSame(target, object.etag());
             case CHANGED -> {
-                // The event of that change will follow.
+                // The event for that change will follow.
                 Optional<Entry> now = filer.find(path).filter(file -> !file.getIsDirectory() && !EntryContent.isRemoteOnly(file));
                 if (now.isPresent()) notes.hasEarlierContent(path, now.get(), target, object);
             }

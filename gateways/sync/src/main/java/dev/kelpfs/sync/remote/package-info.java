@@ -1,4 +1,4 @@
-/** Writes changes of mounted directories back to their remote storages. Start at {@link dev.kelpfs.sync.remote.WriteBack}. */
+/** Writes changes in mounted directories back to remote storage. Start at {@link dev.kelpfs.sync.remote.WriteBack}. */
 @NullMarked
 package dev.kelpfs.sync.remote;
 

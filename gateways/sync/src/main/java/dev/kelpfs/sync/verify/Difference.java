@@ -7,12 +7,12 @@ import java.util.Optional;
 /**
  * One difference between two clusters.
  *
- * @param path at A, or at B if only B has the entry
- * @param a the entry at A
- * @param b the entry at B
+ * @param path the path on A, or on B if only B has the entry
+ * @param a the entry on A
+ * @param b the entry on B
  */
 public record Difference(Kind kind, String path, Optional<Entry> a, Optional<Entry> b) {
-    /** What differs. */
+    /** The type of difference. */
     public enum Kind {
         /** Only A has the entry. */
         MISSING,
@@ -22,7 +22,7 @@ public record Difference(Kind kind, String path, Optional<Entry> a, Optional<Ent
         ETAG_MISMATCH
     }
 
-    /** Compares two entries of the same name that are both files or both directories. */
+    /** Compares two entries with the same name that are both files or both directories. */
     static Optional<Kind> between(Entry a, Entry b) {
         if (a.getIsDirectory()) return Optional.empty();
         if (size(a) != size(b)) return Optional.of(Kind.SIZE_MISMATCH);
@@ -30,7 +30,7 @@ public record Difference(Kind kind, String path, Optional<Entry> a, Optional<Ent
         return EntryContent.etag(a).equals(EntryContent.etag(b)) ? Optional.empty() : Optional.of(Kind.ETAG_MISMATCH);
     }
 
-    /** Bytes of a file. */
+    /** Returns the file size in bytes. */
     public static long size(Entry file) {
         return Math.max(EntryContent.size(file), file.getContent().size());
     }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Compares two directory trees by names, sizes and ETags, without reading data. Used once, by one thread. */
+/** Compares two directory trees by name, size and ETag, without reading data. Single-use and not thread-safe. */
 public final class Verification {
     private static final int PAGE = 1000;
     private static final String SYSTEM = "/topics/.system";
@@ -23,9 +23,9 @@ public final class Verification {
             Comparator.comparing(entry -> entry.getName().getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
 
     /**
-     * One of the two sides.
+     * One side of the comparison.
      *
-     * @param directory absolute
+     * @param directory an absolute path
      */
     public record Side(FilerClient filer, String directory) {}
 
@@ -52,9 +52,11 @@ public final class Verification {
     private long recent;
 
     /**
-     * @param isOneWay whether B may have more than A
-     * @param newestSeconds files that were modified later on either side are skipped, in seconds since 1970
-     * @param report gets each difference when it is found
+     * Creates a verification.
+     *
+     * @param isOneWay whether B may contain entries that A does not
+     * @param newestSeconds cutoff in seconds since the epoch; files modified later on either side are skipped
+     * @param report receives each difference as it is found
      */
     public Verification(Side a, Side b, boolean isOneWay, long newestSeconds, Consumer<Difference> report) {
         this.a = a;
@@ -64,13 +66,21 @@ public final class Verification {
         this.report = report;
     }
 
-    /** @param eachName is told of each name that was compared */
+    /**
+     * Sets a progress listener.
+     *
+     * @param listener called for each name that is compared
+     */
     public Verification watchedBy(Runnable eachName) {
         watcher = eachName;
         return this;
     }
 
-    /** @throws IOException if a filer does not answer, or there is no such directory */
+    /**
+     * Runs the comparison.
+     *
+     * @throws IOException if a filer does not respond, or a directory does not exist
+     */
     public Summary run() throws IOException {
         for (Side side : List.of(a, b)) {
             if (side.filer.find(side.directory).isEmpty()) throw new IOException("cannot compare: directory " + side.directory + " does not exist");
@@ -110,7 +120,7 @@ public final class Verification {
         }
     }
 
-    /** Reports an entry that only one side has, with all entries below it. */
+    /** Reports an entry that exists on only one side, along with all entries below it. */
     private void alone(Kind kind, FilerClient filer, String directory, Entry entry) throws IOException {
         if (kind == Kind.ONLY_IN_B && isOneWay) return;
         String path = child(directory, entry);
@@ -137,13 +147,13 @@ public final class Verification {
         return directory.equals("/") ? "/" + entry.getName() : directory + "/" + entry.getName();
     }
 
-    /** The entries of a directory, one after the other. */
+    /** Iterates over the entries of a directory. */
     private static final class Cursor {
         private final FilerClient filer;
         private final String directory;
         private Iterator<Entry> page;
         private boolean isLastPage;
-        /** Null after the last one. */
+        /** Null after the last entry. */
         private @Nullable Entry current;
 
         Cursor(FilerClient filer, String directory) throws IOException {

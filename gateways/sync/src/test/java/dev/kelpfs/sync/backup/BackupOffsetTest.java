@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class BackupOffsetTest {
-    /** Else the second backup would begin where the first one is, and lack all older files. */
+    /** Otherwise a second backup would start at the first one's offset and miss all older files. */
     @Test
     void eachBackupHasAnOffsetOfItsOwn() throws IOException {
         RemoteConf cloud = RemoteConf.newBuilder().setName("c").setType("s3").setS3Endpoint("http://127.0.0.1:1").build();

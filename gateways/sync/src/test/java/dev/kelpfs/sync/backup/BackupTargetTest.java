@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class BackupTargetTest {
-    /** Has files and no directories, as a bucket. */
+    /** A sink that has files but no directories, like a bucket. */
     private static final class FilesOnly implements Sink {
         private final Set<String> paths = new TreeSet<>();
 
@@ -48,7 +48,7 @@ class BackupTargetTest {
 
         @Override
         public void makeDirectory(String path, Entry entry) {
-            // Directories are part of the paths.
+            // Directories are implicit in the paths.
         }
 
         @Override
@@ -63,7 +63,7 @@ class BackupTargetTest {
 
         @Override
         public void close() {
-            // Nothing is open.
+            // Nothing to close.
         }
     }
 

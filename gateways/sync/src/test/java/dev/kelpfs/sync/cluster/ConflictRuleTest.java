@@ -18,7 +18,7 @@ class ConflictRuleTest {
         }
     }
 
-    /** Programs of SeaweedFS can continue at the same offset. */
+    /** SeaweedFS tools must be able to resume from the same offset. */
     @Test
     void theOffsetKeyIsThatOfTheReference() {
         assertThat(ClusterSync.offsetKey("/", 0x01020304)).isEqualTo(ByteString.copyFromUtf8("sync.\u0001\u0002\u0003\u0004"));

@@ -28,7 +28,9 @@ class ChangeApplierTest {
 
     private static final String SLOW = "/slow";
 
-    /** Takes everything but one path, to which it answers as if it was away. Another path takes until somebody ends it. */
+    /**
+     * Accepts every path except one, which fails as if the target were down. Another path blocks until it is released.
+     */
     private static final class Target implements ChangeTarget {
         private final Set<String> taken = ConcurrentHashMap.newKeySet();
         private final CountDownLatch slowBegins = new CountDownLatch(1);
@@ -62,7 +64,10 @@ class ChangeApplierTest {
         }
     }
 
-    /** There is one slot. A pause after which others were applied lasts until all are, so they must get the slot meanwhile. */
+    /**
+     * There is only one slot. Once other changes have been applied, the backoff lasts until all of them are, so they
+     * must be able to get the slot in the meantime.
+     */
     @Test
     void aRefusedChangeHoldsNoSlotWhileItWaits() throws Exception {
         Target target = new Target();
@@ -106,7 +111,7 @@ class ChangeApplierTest {
                     "test", source, target, 1, 1, ByteString.EMPTY, Ticker.system(), threads, new WaitReason("test"));
             applier.take(created(SLOW, 2), 0);
             target.slowBegins.await();
-            // Some wait for the slot before the pause begins, and some begin to wait after it.
+            // Some changes start waiting for the slot before the pause, and some after it.
             for (int i = 0; i < OTHERS; i++) {
                 if (i == OTHERS / 2) applier.setPaused(true);
                 applier.take(created("/good/" + i, 3 + i), 0);

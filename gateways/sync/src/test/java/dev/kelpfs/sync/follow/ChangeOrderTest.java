@@ -54,7 +54,7 @@ class ChangeOrderTest {
         assertThat(order.finish(rename)).containsExactlyInAnyOrder(from, to);
     }
 
-    /** Dependent changes finish in order, whatever finishes first, and all changes finish. */
+    /** Dependent changes finish in order regardless of scheduling, and every change finishes. */
     @Test
     void randomChangesEndInOrder() {
         SplittableRandom random = Seed.announced("ChangeOrderTest").random();

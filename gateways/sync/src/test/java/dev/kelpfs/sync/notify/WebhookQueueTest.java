@@ -72,7 +72,7 @@ class WebhookQueueTest {
                 Optional.empty()));
     }
 
-    /** Programs that were written for SeaweedFS read these names and forms. */
+    /** Consumers written for SeaweedFS depend on these field names and formats. */
     @Test
     void theBodyIsThatOfTheReference() throws Exception {
         try (NotificationQueue queue = queue("WORKERS", "2")) {

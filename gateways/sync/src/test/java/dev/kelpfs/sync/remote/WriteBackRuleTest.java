@@ -23,7 +23,7 @@ class WriteBackRuleTest {
         assertThat(WriteBackRule.decide(mounted(LOCAL, 101, 100, "bucket/a/f"), HERE)).isEqualTo(Action.UPLOAD);
     }
 
-    /** Uploading it would replace the object by an empty one. */
+    /** Uploading it would overwrite the object with an empty one. */
     @Test
     void aFileWithoutContentHereIsNeverUploaded() {
         Entry elsewhere = LOCAL.toBuilder().clearChunks().build();

@@ -8,25 +8,34 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The header {@code If}: lists of conditions, of which one must hold, and the lock tokens in them. Pure.
+ * The {@code If} header: lists of conditions, at least one of which must hold, and the lock tokens they contain. Has no
+ * side effects.
  *
  * <p>Source: RFC 4918, section 10.4.
  */
 public final class IfHeader {
     private final List<Conditions> lists;
 
-    /** One condition. @param isTag whether the value is an entity tag, and not a lock token */
+    /**
+     * A single condition.
+     *
+     * @param isTag whether the value is an ETag rather than a lock token
+     */
     private record Condition(boolean isNegated, boolean isTag, String value) {}
 
-    /** Conditions that must all hold. @param resource URL that they are about; empty for that of the request */
+    /**
+     * Conditions that must all hold.
+     *
+     * @param resource URL that they apply to; empty for the request URL
+     */
     private record Conditions(String resource, List<Condition> all) {}
 
-    /** Knows the state of resources. */
+    /** Provides resource state. */
     public interface State {
-        /** Whether the resource has this entity tag. */
+        /** Returns whether the resource has this ETag. */
         boolean hasTag(String resource, String tag) throws IOException;
 
-        /** Whether the resource is locked with this token. */
+        /** Returns whether the resource is locked with this token. */
         boolean hasLock(String resource, String token);
     }
 
@@ -34,7 +43,12 @@ public final class IfHeader {
         this.lists = List.copyOf(lists);
     }
 
-    /** @param header empty if the request has none @throws HttpException 400 if it does not have the form of the RFC */
+    /**
+     * Parses the header.
+     *
+     * @param header the header value; empty if the request has none
+     * @throws HttpException 400 if it is malformed
+     */
     public static IfHeader parse(String header) {
         List<Conditions> lists = new ArrayList<>();
         String resource = "";
@@ -90,14 +104,14 @@ public final class IfHeader {
         return new HttpException(400, "malformed If header (RFC 4918, 10.4): " + header);
     }
 
-    /** The lock tokens that the client shows to have, whichever conditions hold. */
+    /** Returns the lock tokens that the client submitted, regardless of which conditions hold. */
     public Set<String> tokens() {
         Set<String> tokens = new HashSet<>();
         lists.forEach(list -> list.all.stream().filter(each -> !each.isTag).forEach(each -> tokens.add(each.value)));
         return tokens;
     }
 
-    /** Whether one of the lists holds, or there is none. */
+    /** Returns whether at least one list holds, or there are no lists. */
     public boolean holds(State state) throws IOException {
         for (Conditions list : lists) {
             if (allHold(list, state)) return true;

@@ -9,17 +9,17 @@ import java.util.function.Function;
 /**
  * A write lock.
  *
- * @param token a URI that nobody can guess
- * @param isShared whether others may lock the same
- * @param isDeep whether it covers everything below the path too
- * @param expiry in seconds since 1970
- * @param holder name of the identity that made it; only this one can use the token
- * @param owner XML that the client gave to say who it is
+ * @param token an unguessable URI
+ * @param isShared whether other clients may lock the same resource
+ * @param isDeep whether the lock also covers everything below the path
+ * @param expiry expiration time in seconds since the epoch
+ * @param holder name of the identity that created the lock; only that identity can use the token
+ * @param owner client-supplied XML that identifies the client
  */
 public record Lock(String token, EntryPath path, boolean isShared, boolean isDeep, long expiry, String holder, String owner) {
     private static final int LINES = 6;
 
-    /** Whether a change of this path needs the lock. */
+    /** Returns whether changing the given path requires this lock. */
     public boolean covers(EntryPath other) {
         return other.equals(path) || (isDeep && other.isBelow(path));
     }
@@ -33,9 +33,9 @@ public record Lock(String token, EntryPath path, boolean isShared, boolean isDee
     }
 
     /**
-     * The element {@code activelock}.
+     * Returns the {@code activelock} element.
      *
-     * @param address gives the URL path of an entry
+     * @param address maps an entry path to its URL path
      */
     String xml(long nowSeconds, Function<EntryPath, String> address) {
         return "<D:activelock><D:locktype><D:write/></D:locktype><D:lockscope><D:" + (isShared ? "shared" : "exclusive")
@@ -46,13 +46,17 @@ public record Lock(String token, EntryPath path, boolean isShared, boolean isDee
                 + "</D:activelock>";
     }
 
-    /** The stored form: a line each for path, scope, depth, expiry and holder, then the owner. */
+    /** Returns the stored form: one line each for path, scope, depth, expiry and holder, followed by the owner. */
     byte[] encode() {
         return String.join("\n", path.toString().replace("%", "%25").replace("\n", "%0A"), isShared ? "shared" : "exclusive",
                 isDeep ? "infinity" : "0", Long.toString(expiry), holder, owner).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** @throws IllegalArgumentException if the bytes are no lock */
+    /**
+     * Parses the stored form.
+     *
+     * @throws IllegalArgumentException if the bytes are not a valid lock
+     */
     static Lock decode(String token, byte[] stored) {
         List<String> lines = List.of(new String(stored, StandardCharsets.UTF_8).split("\n", LINES));
         if (lines.size() != LINES) throw new IllegalArgumentException("lock record must have " + LINES + " lines, got " + lines.size());

@@ -3,12 +3,20 @@ package dev.kelpfs.webdav.lock;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.webdav.xml.DavElement;
 
-/** What LOCK asks for. @param owner XML that says who the client is; may be empty */
+/**
+ * The body of a LOCK request.
+ *
+ * @param owner XML that identifies the client; may be empty
+ */
 record LockDocument(boolean isShared, String owner) {
-    /** Every request reads all locks. */
+    /** Kept small because every request reads all locks. */
     private static final int MOST_OWNER_CHARACTERS = 1000;
 
-    /** @throws HttpException 400 if it is no {@code lockinfo} that asks for a write lock */
+    /**
+     * Parses a LOCK body.
+     *
+     * @throws HttpException 400 if it is not a {@code lockinfo} that requests a write lock
+     */
     static LockDocument parse(byte[] document) {
         DavElement root = DavElement.parse(document);
         boolean isShared = hasScope(root, "shared");

@@ -17,11 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The locks of all WebDAV servers of a cluster: extended attributes of one entry of the filer, one for each lock, named by its token. So
- * they survive restarts. Safe for all threads.
+ * Lock table shared by all WebDAV servers in a cluster. Each lock is an extended attribute of a single filer entry,
+ * keyed by its token, so locks survive restarts. Thread-safe.
  *
- * <p>Who changes a path reads the locks while it holds the filer's own lock of that path, and who makes a lock holds that too. So each
- * change comes before a new lock or sees it.
+ * <p>A request that modifies a path reads the table while holding the filer's lock on that path, and granting a WebDAV
+ * lock takes the same filer lock. Every modification therefore either precedes a new lock or sees it.
  */
 public record StoredLocks(FileTree files, InstantSource clock) {
     private static final Logger LOG = LoggerFactory.getLogger(StoredLocks.class);
@@ -32,7 +32,7 @@ public record StoredLocks(FileTree files, InstantSource clock) {
     private static final int NO_ROOM = 507;
     private static final int LOCKED = 423;
 
-    /** The locks that have not expired. */
+    /** Returns the unexpired locks. */
     public Locks read() throws IOException {
         return of(files.find(FILE));
     }
@@ -51,7 +51,7 @@ public record StoredLocks(FileTree files, InstantSource clock) {
         return new Locks(locks, now);
     }
 
-    /** Changes the locks in a transaction, which must hold the lock of the path that they are about. */
+    /** Updates the lock table in a transaction, which must hold the filer's lock on the affected path. */
     private void change(FileTree.Changes changes, UnaryOperator<List<Lock>> change) throws IOException {
         Optional<Entry> file = changes.find(FILE);
         List<Lock> changed = change.apply(new ArrayList<>(of(file).all()));
@@ -65,21 +65,25 @@ public record StoredLocks(FileTree files, InstantSource clock) {
     }
 
     /**
-     * A lock that a client wants.
+     * A client's request for a lock.
      *
-     * @param document body of the request
-     * @param newFile entry to create if there is none at the path
+     * @param document the request body
+     * @param newFile entry to create if the path does not exist
      */
     public record Wish(EntryPath path, boolean isDeep, byte[] document, long seconds, Submitted by, Entry newFile) {}
 
-    /** @param isNew whether an empty file was created */
+    /**
+     * A granted lock.
+     *
+     * @param isNew whether an empty file was created
+     */
     public record Granted(Lock lock, boolean isNew) {}
 
     /**
-     * Locks a path, and creates an empty file there if there is none, so that nobody else takes the name.
+     * Locks a path. If the path does not exist, creates an empty file to reserve the name.
      *
-     * @param token a new URI that nobody can guess
-     * @throws HttpException 423 if another lock forbids it
+     * @param token a new, unguessable URI
+     * @throws HttpException 423 if it conflicts with another lock
      */
     public Granted grant(Wish wish, String token) throws IOException {
         LockDocument document = LockDocument.parse(wish.document);
@@ -102,18 +106,30 @@ public record StoredLocks(FileTree files, InstantSource clock) {
         });
     }
 
-    /** Lets the lock whose token the request brings hold longer. @throws HttpException 412 if it has none for this path */
+    /**
+     * Extends the lock whose token was submitted with the request.
+     *
+     * @throws HttpException 412 if no submitted token matches a lock on this path
+     */
     public Lock refresh(EntryPath path, Submitted by, long seconds) throws IOException {
         return replace(path, by, lock -> Optional.of(lock.until(clock.instant().getEpochSecond() + seconds)),
                 new HttpException(412, "no token in the If header matches a lock on " + path));
     }
 
-    /** Ends a lock. @throws HttpException 409 if the path has no lock with this token, or another identity made it */
+    /**
+     * Releases a lock.
+     *
+     * @throws HttpException 409 if the path has no lock with this token, or another identity holds it
+     */
     public void release(EntryPath path, Submitted by) throws IOException {
         replace(path, by, lock -> Optional.empty(), new HttpException(409, path + " has no lock with this token"));
     }
 
-    /** @return the new lock, or the old one if there is none any more */
+    /**
+     * Replaces or removes a lock.
+     *
+     * @return the new lock, or the old one if it was removed
+     */
     private Lock replace(EntryPath path, Submitted by, Function<Lock, Optional<Lock>> change, HttpException missing) throws IOException {
         return files.change(List.of(FILE), changes -> {
             Lock[] result = new Lock[1];
@@ -130,7 +146,7 @@ public record StoredLocks(FileTree files, InstantSource clock) {
         });
     }
 
-    /** Removes the locks of a path that was deleted or moved, and those below it. */
+    /** Removes the locks at and below a path that was deleted or moved. */
     public void removeBelow(EntryPath path) throws IOException {
         if (read().all().stream().noneMatch(lock -> lock.isAtOrBelow(path))) return;
         files.change(List.of(FILE), changes -> {

@@ -1,4 +1,4 @@
-/** Write locks of WebDAV. Start at {@link dev.kelpfs.webdav.lock.StoredLocks}. */
+/** WebDAV write locks. Start at {@link dev.kelpfs.webdav.lock.StoredLocks}. */
 @NullMarked
 package dev.kelpfs.webdav.lock;
 

@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Properties that clients set and the server only keeps. They are extended attributes of the entry: the name is {@code webdav-} and the
- * namespace in braces before the local name, the value is the XML of the element. Pure.
+ * Client-defined properties, which the server stores but does not interpret. Each is an extended attribute of the
+ * entry: the key is {@code webdav-}, the namespace in braces, and the local name; the value is the element's XML.
+ * Stateless.
  */
 final class DeadProperties {
     private static final String PREFIX = "webdav-{";
@@ -23,7 +24,7 @@ final class DeadProperties {
         return PREFIX + name.namespace() + "}" + name.local();
     }
 
-    /** All of them, in no order. */
+    /** Returns all dead properties, in no particular order. */
     static Map<XmlName, String> of(Entry entry) {
         Map<XmlName, String> found = new LinkedHashMap<>();
         entry.getExtendedMap().forEach((key, value) -> {
@@ -47,7 +48,11 @@ final class DeadProperties {
         entry.removeExtended(key(name));
     }
 
-    /** @throws HttpException 507 if they are too large for an entry, which is read as a whole each time */
+    /**
+     * Enforces the size limit, which exists because an entry is always read in full.
+     *
+     * @throws HttpException 507 if the properties are too large
+     */
     static void requireRoom(Entry.Builder entry) {
         int bytes = entry.getExtendedMap().entrySet().stream().filter(each -> each.getKey().startsWith(PREFIX))
                 .mapToInt(each -> each.getKey().length() + each.getValue().size()).sum();

@@ -18,9 +18,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Properties that the server computes from the entry. Pure.
+ * Properties that the server computes from the entry. Stateless.
  *
- * <p>Source: RFC 4918, section 15; Windows sets the time of a file by a property of its own.
+ * <p>Source: RFC 4918, section 15; Windows sets a file's timestamp through a proprietary property.
  */
 public final class LiveProperties {
     private static final String LOCK_KINDS = Stream.of("exclusive", "shared").map(scope -> "<D:lockentry><D:lockscope><D:" + scope
@@ -28,21 +28,21 @@ public final class LiveProperties {
     static final List<XmlName> NAMES = Stream.of("resourcetype", "displayname", "getcontentlength", "getcontenttype", "getetag",
             "getlastmodified", "creationdate", "supportedlock", "lockdiscovery").map(XmlName::dav).toList();
     private static final XmlName WINDOWS_TIME = new XmlName("urn:schemas-microsoft-com:", "Win32LastModifiedTime");
-    /** Clients of ownCloud set it, in seconds since 1970. */
+    /** Set by ownCloud clients, in seconds since the epoch. */
     private static final XmlName SYNC_TIME = XmlName.dav("lastmodified");
     private static final long LAST_SECOND = 253_402_300_799L;
 
     private LiveProperties() {}
 
     /**
-     * What they are computed from.
+     * Inputs from which live properties are computed.
      *
-     * @param tag entity tag in quotes; empty for a directory
-     * @param address gives the URL path of an entry
+     * @param tag the quoted ETag; empty for a directory
+     * @param address maps an entry path to its URL path
      */
     public record Source(EntryPath path, Entry entry, String tag, Locks locks, Function<EntryPath, String> address) {}
 
-    /** The content of the element; empty if the entry has no such property. */
+    /** Returns the element's content, or empty if the entry has no such property. */
     static Optional<String> value(Source source, XmlName name) {
         if (name.equals(WINDOWS_TIME)) return Optional.of(date(source.entry));
         if (!NAMES.contains(name)) return Optional.empty();
@@ -72,7 +72,10 @@ public final class LiveProperties {
         return Instant.ofEpochSecond(Math.clamp(seconds, 0, LAST_SECOND));
     }
 
-    /** The time in a property that sets the time of the file; empty for all others, and for text that is no time. */
+    /**
+     * Parses a property that sets the file's modification time. Returns empty for any other property, or for an invalid
+     * timestamp.
+     */
     static Optional<Instant> newTime(XmlName name, String text) {
         if (name.isDav("getlastmodified") || name.equals(WINDOWS_TIME)) return HttpDates.parse(text.strip());
         if (!name.equals(SYNC_TIME)) return Optional.empty();
@@ -83,7 +86,7 @@ public final class LiveProperties {
         }
     }
 
-    /** Whether clients cannot set or remove it. */
+    /** Returns whether clients are forbidden to set or remove the property. */
     static boolean isProtected(XmlName name) {
         return name.equals(WINDOWS_TIME) || name.equals(SYNC_TIME) || (NAMES.contains(name) && !name.isDav("displayname"));
     }

@@ -10,15 +10,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which properties PROPFIND asks for. Pure.
+ * The properties requested by a PROPFIND. Has no side effects.
  *
- * @param named these; empty for all that an entry has
- * @param onlyNames whether their values are left out
+ * @param named the requested properties; empty for all of an entry's properties
+ * @param onlyNames whether values are omitted
  */
 public record PropertyRequest(Optional<List<XmlName>> named, boolean onlyNames) {
     private static final int MOST_NAME_CHARACTERS = 8 << 10;
 
-    /** @param document empty for all properties @throws HttpException 400 if it is no {@code propfind} */
+    /**
+     * Parses a PROPFIND body.
+     *
+     * @param document the body; empty requests all properties
+     * @throws HttpException 400 if it is not a {@code propfind}
+     */
     public static PropertyRequest parse(byte[] document) {
         if (document.length == 0) return new PropertyRequest(Optional.empty(), false);
         DavElement root = DavElement.parse(document);
@@ -30,7 +35,7 @@ public record PropertyRequest(Optional<List<XmlName>> named, boolean onlyNames) 
         throw new HttpException(400, "DAV:propfind must contain prop, propname or allprop");
     }
 
-    /** The answer repeats them for each entry. */
+    /** Returns the requested names. Their total length is limited because the response repeats them for each entry. */
     private static List<XmlName> names(DavElement prop) {
         List<XmlName> names = prop.children().stream().map(DavElement::name).toList();
         int characters = names.stream().mapToInt(name -> name.namespace().length() + name.local().length()).sum();
@@ -38,7 +43,7 @@ public record PropertyRequest(Optional<List<XmlName>> named, boolean onlyNames) 
         throw new HttpException(400, "property names in a DAV:propfind must total at most " + MOST_NAME_CHARACTERS + " characters including namespaces, got " + characters + "; request fewer properties or use allprop");
     }
 
-    /** Writes the element {@code response} for one entry. */
+    /** Writes the {@code response} element for one entry. */
     public void write(LiveProperties.Source source, StringBuilder out) {
         StringBuilder found = new StringBuilder();
         StringBuilder missing = new StringBuilder();

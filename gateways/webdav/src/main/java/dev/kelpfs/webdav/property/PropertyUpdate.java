@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The changes of a PROPPATCH, in their order. All are made, or none. Pure. */
+/** The changes in a PROPPATCH, in request order. They are applied atomically. Has no side effects. */
 public record PropertyUpdate(List<Change> changes) {
     private record Change(DavElement property, boolean isSet) {
-        /** Whether the server does not let clients make this change. */
+        /** Returns whether clients are forbidden to make this change. */
         boolean isRefused() {
             XmlName name = property.name();
             return LiveProperties.isProtected(name) && (!isSet || LiveProperties.newTime(name, property.text()).isEmpty());
@@ -32,7 +32,11 @@ public record PropertyUpdate(List<Change> changes) {
         }
     }
 
-    /** @throws HttpException 400 if the document is no {@code propertyupdate} */
+    /**
+     * Parses a PROPPATCH body.
+     *
+     * @throws HttpException 400 if it is not a {@code propertyupdate}
+     */
     public static PropertyUpdate parse(byte[] document) {
         DavElement root = DavElement.parse(document);
         if (!root.name().isDav("propertyupdate")) throw new HttpException(400, "PROPPATCH body must be a DAV:propertyupdate");
@@ -46,12 +50,16 @@ public record PropertyUpdate(List<Change> changes) {
         return new PropertyUpdate(changes);
     }
 
-    /** Whether one of the properties cannot be changed, so that nothing is. */
+    /** Returns whether any change is forbidden, in which case none is applied. */
     public boolean isRefused() {
         return changes.stream().anyMatch(Change::isRefused);
     }
 
-    /** @throws HttpException 507 if the properties would be too large */
+    /**
+     * Returns the entry with the changes applied.
+     *
+     * @throws HttpException 507 if the properties would be too large
+     */
     public Entry apply(Entry entry) {
         Entry.Builder changed = entry.toBuilder();
         changes.forEach(change -> change.apply(changed));
@@ -59,7 +67,7 @@ public record PropertyUpdate(List<Change> changes) {
         return changed.build();
     }
 
-    /** Writes what happened to each property. */
+    /** Writes the status of each property. */
     public void write(StringBuilder out) {
         StringBuilder done = new StringBuilder();
         StringBuilder refused = new StringBuilder();

@@ -1,5 +1,5 @@
 /**
- * Properties of files and directories. Start at {@link dev.kelpfs.webdav.property.PropertyRequest} and
+ * File and directory properties. Start at {@link dev.kelpfs.webdav.property.PropertyRequest} and
  * {@link dev.kelpfs.webdav.property.PropertyUpdate}.
  */
 @NullMarked

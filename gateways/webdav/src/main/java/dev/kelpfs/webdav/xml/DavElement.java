@@ -18,11 +18,15 @@ import org.w3c.dom.Node;
 import org.w3c.dom.Text;
 import org.xml.sax.SAXException;
 
-/** An element of a request's document. Documents with a DTD are refused. */
+/** An element of a request document. Documents with a DTD are rejected. */
 public record DavElement(Element element) {
     private static final int DEEPEST = 100;
 
-    /** @throws HttpException 400 if this is no XML document with namespaces */
+    /**
+     * Parses a document and returns its root element.
+     *
+     * @throws HttpException 400 if it is not well-formed XML with namespaces
+     */
     public static DavElement parse(byte[] document) {
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultNSInstance();
@@ -50,7 +54,7 @@ public record DavElement(Element element) {
         return children;
     }
 
-    /** The first child of this name in the namespace of WebDAV. */
+    /** Returns the first child with this name in the WebDAV namespace. */
     public Optional<DavElement> child(String name) {
         return children().stream().filter(child -> child.name().isDav(name)).findFirst();
     }
@@ -59,14 +63,18 @@ public record DavElement(Element element) {
         return element.getTextContent();
     }
 
-    /** The element as XML that means the same in any other document. @throws HttpException 400 if it is nested too deeply */
+    /**
+     * Returns the element as self-contained XML that can be embedded in any document.
+     *
+     * @throws HttpException 400 if it is nested too deeply
+     */
     public String xml() {
         StringBuilder out = new StringBuilder();
         write(element, out, 0);
         return out.toString();
     }
 
-    /** The same without its own tags. */
+    /** Like {@link #xml}, but without the element's own tags. */
     public String content() {
         StringBuilder out = new StringBuilder();
         writeChildren(element, out, 0);

@@ -2,11 +2,15 @@ package dev.kelpfs.webdav.xml;
 
 import dev.kelpfs.core.XmlText;
 
-/** The name of an element. @param namespace empty for none */
+/**
+ * A qualified element name.
+ *
+ * @param namespace empty for none
+ */
 public record XmlName(String namespace, String local) {
     private static final String DAV = "DAV:";
 
-    /** A name in the namespace of WebDAV. */
+    /** Returns a name in the WebDAV namespace. */
     public static XmlName dav(String local) {
         return new XmlName(DAV, local);
     }
@@ -15,7 +19,11 @@ public record XmlName(String namespace, String local) {
         return namespace.equals(DAV) && local.equals(name);
     }
 
-    /** An element of this name. @param content XML, which is not escaped; an empty element without any */
+    /**
+     * Returns an element with this name.
+     *
+     * @param content raw XML, which is not escaped; if empty, the element is self-closing
+     */
     public String element(String content) {
         String start = "<" + local + " xmlns=\"" + XmlText.escape(namespace) + "\"";
         if (namespace.equals(DAV)) return content.isEmpty() ? "<D:" + local + "/>" : "<D:" + local + ">" + content + "</D:" + local + ">";

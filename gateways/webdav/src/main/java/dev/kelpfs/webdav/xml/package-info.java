@@ -1,4 +1,4 @@
-/** XML of requests and answers. Start at {@link dev.kelpfs.webdav.xml.DavElement}. */
+/** XML for requests and responses. Start at {@link dev.kelpfs.webdav.xml.DavElement}. */
 @NullMarked
 package dev.kelpfs.webdav.xml;
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The file has the tag {@code "new"} and the lock {@code urn:a}; {@code /other} has neither. */
+/** In these tests the file has the ETag {@code "new"} and the lock {@code urn:a}; {@code /other} has neither. */
 class IfHeaderTest {
     private static final IfHeader.State STATE = new IfHeader.State() {
         @Override

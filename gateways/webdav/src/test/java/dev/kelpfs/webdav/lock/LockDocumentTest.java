@@ -13,7 +13,7 @@ class LockDocumentTest {
                 + "</owner></lockinfo>").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** All locks are in one entry, which every request reads. */
+    /** All locks are stored in one entry that every request reads. */
     @Test
     void theOwnerIsShort() {
         assertThat(parse("anna").owner()).isEqualTo("anna");

@@ -1,2 +1,5 @@
-/** A Quarkus application that stores photos by S3. In its tests, Kelp runs in the same process, and sets where the storage is. */
+/**
+ * A Quarkus application that stores photos in S3. In its tests, Kelp runs in-process and configures the storage
+ * endpoint.
+ */
 package com.example;

@@ -9,7 +9,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 
 /**
- * With a bean of type {@link EmbeddedKelp}, all clients that Spring Cloud AWS makes use it, whatever the properties of the program say:
+ * Points all Spring Cloud AWS clients at the {@link EmbeddedKelp} bean, if there is one, overriding the application's
+ * properties:
  *
  * <pre>{@code
  * @TestConfiguration
@@ -21,7 +22,7 @@ import org.springframework.context.annotation.Bean;
  * }
  * }</pre>
  *
- * <p>It ends with the application context.
+ * <p>Kelp stops when the application context closes.
  */
 @AutoConfiguration
 @ConditionalOnClass(AwsConnectionDetails.class)

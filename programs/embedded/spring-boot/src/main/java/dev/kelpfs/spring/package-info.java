@@ -1,2 +1,2 @@
-/** Connects clients of S3 in Spring Boot to a Kelp inside the program. */
+/** Connects Spring Boot S3 clients to an embedded Kelp. */
 package dev.kelpfs.spring;

@@ -12,9 +12,9 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 
-/** Answers every complete request with the same bytes. */
+/** Responds to every complete request with the same bytes. */
 final class CeilingHandler extends ChannelInboundHandlerAdapter {
-    /** One for all connections, for ever. */
+    /** Shared by all connections and never released. */
     private static final ByteBuf BODY = Unpooled.unreleasableBuffer(
             Unpooled.directBuffer(CeilingServer.BODY_BYTES).writeZero(CeilingServer.BODY_BYTES).asReadOnly());
 

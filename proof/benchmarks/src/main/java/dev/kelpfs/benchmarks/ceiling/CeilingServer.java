@@ -16,7 +16,7 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
-/** The upper limit for comparison: a Netty server that responds with a fixed body of 1 KiB, in its own process. */
+/** Upper-bound baseline: a Netty server that returns a fixed 1 KiB body. Runs in a separate process. */
 public final class CeilingServer implements AutoCloseable {
     /** Size of every response. */
     public static final int BODY_BYTES = 1024;
@@ -29,7 +29,7 @@ public final class CeilingServer implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Opens the port; 0 for any free one. */
+    /** Starts the server. Port 0 selects any free port. */
     public static CeilingServer start(InetSocketAddress listen, int loopThreads) throws InterruptedException {
         boolean epoll = Epoll.isAvailable();
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
@@ -44,7 +44,7 @@ public final class CeilingServer implements AutoCloseable {
         return new CeilingServer(loops, bootstrap.bind(listen).sync().channel());
     }
 
-    /** The bound address. */
+    /** Returns the bound address. */
     public InetSocketAddress address() {
         return (InetSocketAddress) channel.localAddress();
     }
@@ -55,7 +55,11 @@ public final class CeilingServer implements AutoCloseable {
         loops.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 
-    /** Runs until killed. @param args host and port */
+    /**
+     * Runs until killed.
+     *
+     * @param args host and port
+     */
     public static void main(String[] args) throws InterruptedException {
         InetSocketAddress listen = new InetSocketAddress(args[0], Integer.parseInt(args[1]));
         CeilingServer server = start(listen, Runtime.getRuntime().availableProcessors());

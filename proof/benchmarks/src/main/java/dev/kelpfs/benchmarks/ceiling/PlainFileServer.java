@@ -29,13 +29,19 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.FileChannel;
 
-/** A Netty server with one file, sent by {@code sendfile} or by copying it in pieces, in its own process. */
+/**
+ * A Netty server that serves one file, either with {@code sendfile} or by chunked copying. Runs in a separate process.
+ */
 public final class PlainFileServer {
     private static final int PIECE_BYTES = 256 << 10;
 
     private PlainFileServer() {}
 
-    /** Runs until killed. @param args host, port, file, and {@code sendfile} or {@code copy} */
+    /**
+     * Runs until killed.
+     *
+     * @param args host, port, file, and {@code sendfile} or {@code copy}
+     */
     public static void main(String[] args) throws InterruptedException {
         boolean epoll = Epoll.isAvailable();
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();

@@ -1,6 +1,6 @@
 /**
- * The upper limit of Netty on this machine: a handler that only sends a fixed body from memory. The rates in the tables
- * are fractions of it, so that machines can be compared.
+ * Measures Netty's upper bound on this machine with a handler that only sends a fixed body from memory. Result tables
+ * report rates as fractions of it, so that machines can be compared.
  */
 @NullMarked
 package dev.kelpfs.benchmarks.ceiling;

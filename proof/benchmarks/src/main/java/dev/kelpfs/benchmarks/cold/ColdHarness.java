@@ -34,8 +34,8 @@ import java.util.Random;
 import java.util.regex.Pattern;
 
 /**
- * Measures reads of files that are not in the page cache: files of 4 KiB are read once in random order, from a normal
- * volume server and from one whose event loops wait for the disk.
+ * Measures reads that miss the page cache. Each 4 KiB file is read once, in random order, from a regular volume server
+ * and from one whose event loops block on disk I/O.
  */
 public final class ColdHarness {
     private static final int FILES = 400_000;
@@ -44,7 +44,7 @@ public final class ColdHarness {
     private static final int CONNECTIONS = 64;
     private static final int SECONDS = 4;
 
-    /** Number of files read from the disk before the measurement, so that the JIT compiler has finished. */
+    /** Number of files read from disk before measuring, to let JIT compilation finish. */
     private static final int WARMING_FILES = 60_000;
     private static final int WARMING_SECONDS = 4;
     private static final int WARMING_TURNS = 12;
@@ -63,7 +63,11 @@ public final class ColdHarness {
         for (ColdServer.Reads reads : ColdServer.Reads.values()) results.put(reads, new ArrayList<>());
     }
 
-    /** @param args see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) throws Exception {
         ColdHarness harness;
         try {

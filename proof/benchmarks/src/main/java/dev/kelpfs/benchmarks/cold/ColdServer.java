@@ -23,21 +23,25 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.Executors;
 
-/** A volume server without a master, in its own process. */
+/** A standalone volume server without a master. Runs in a separate process. */
 public final class ColdServer {
     private static final String HOST = "127.0.0.1";
 
-    /** How it reads. */
+    /** Read strategy. */
     enum Reads {
-        /** The normal server: event loops read what is in memory, other threads wait for the disk. */
+        /** The regular server: event loops serve cached data, and other threads block on disk I/O. */
         AS_IT_IS,
-        /** The event loops wait for the disk. */
+        /** The event loops block on disk I/O. */
         INLINE
     }
 
     private ColdServer() {}
 
-    /** Runs until killed. @param args how it reads, HTTP port, gRPC port, directory */
+    /**
+     * Runs until killed.
+     *
+     * @param args read strategy, HTTP port, gRPC port, directory
+     */
     public static void main(String[] args) throws IOException, InterruptedException {
         boolean inline = Reads.valueOf(args[0]) == Reads.INLINE;
         VolumeServerConfig config = VolumeServerConfig.defaults(HOST, List.of(DataDirectorySettings.of(Path.of(args[3]))))
@@ -56,7 +60,7 @@ public final class ColdServer {
         }
     }
 
-    /** Non-blocking reads wait for the disk. */
+    /** Turns non-blocking reads into blocking ones. */
     private static final class InlineFile extends ForwardingFile {
         InlineFile(DiskFile below) {
             super(below);

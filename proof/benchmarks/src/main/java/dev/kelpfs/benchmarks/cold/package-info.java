@@ -1,6 +1,6 @@
 /**
- * Reads of files that are not in memory: the normal volume server, whose event loops leave the disk to other threads,
- * compared with one whose event loops wait for the disk. Start at {@link dev.kelpfs.benchmarks.cold.ColdHarness}.
+ * Cold read benchmark: compares the regular volume server, whose event loops offload disk I/O to other threads, with
+ * one whose event loops block on it. Start at {@link dev.kelpfs.benchmarks.cold.ColdHarness}.
  */
 @NullMarked
 package dev.kelpfs.benchmarks.cold;

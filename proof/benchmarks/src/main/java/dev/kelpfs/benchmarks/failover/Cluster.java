@@ -26,15 +26,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Three masters and three volume servers on this machine, named {@code localhost}. Servers are started and killed by
- * one thread only.
+ * Three masters and three volume servers on {@code localhost}. Servers must be started and killed from a single thread.
  */
 final class Cluster implements AutoCloseable {
     static final int SERVERS = 3;
-    /** A million volumes may take minutes. */
+    /** Generous, because a million volumes can take minutes. */
     private static final Duration LONGEST = Duration.ofMinutes(5);
     private static final Duration PAUSE = Duration.ofMillis(20);
-    /** The exit codes of processes that were told to end. */
+    /** Exit codes of processes that were stopped deliberately. */
     private static final Set<Integer> TOLD_TO_END = Set.of(0, 128 + 9, 128 + 15);
     private static final Pattern NODE = Pattern.compile("localhost:[0-9]+\"");
 
@@ -47,7 +46,11 @@ final class Cluster implements AutoCloseable {
     private final List<PortPair> volumePorts = new ArrayList<>();
     private final Map<String, ManagedProcess> processes = new HashMap<>();
 
-    /** @param mostVolumes maximum number of volumes on a server; 0 for the default */
+    /**
+     * Reserves ports for a cluster.
+     *
+     * @param maxVolumes maximum number of volumes per server; 0 for the default
+     */
     Cluster(Deployment form, Path weed, TestDirectory directory, TextClient asking, int mostVolumes) {
         this.form = form;
         this.weed = weed;
@@ -60,12 +63,12 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Host and port of a master. */
+    /** Returns a master's host and port. */
     String master(int index) {
         return "localhost:" + masterPorts.get(index).http();
     }
 
-    /** Host and port of a volume server. */
+    /** Returns a volume server's host and port. */
     String volume(int index) {
         return "localhost:" + volumePorts.get(index).http();
     }
@@ -74,7 +77,7 @@ final class Cluster implements AutoCloseable {
         return masterPorts.stream().map(ports -> ServerAddress.parse("localhost:" + ports.http())).toList();
     }
 
-    /** Starts all stopped processes; returns at once. */
+    /** Starts all stopped processes without waiting for them. */
     void startAll() {
         for (int i = 0; i < SERVERS; i++) {
             if (form == Deployment.THREE) {
@@ -90,7 +93,7 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Starts those of the six processes that are masters and do not run; returns at once. */
+    /** Starts the stopped masters of a six-process deployment without waiting for them. */
     void startMasters() {
         for (int i = 0; i < SERVERS; i++) startMaster(i);
     }
@@ -100,26 +103,26 @@ final class Cluster implements AutoCloseable {
                 "-peers=" + peers());
     }
 
-    /** The process in which a master runs. */
+    /** Returns the process that hosts a master. */
     ManagedProcess masterProcess(int index) {
         return processes.get((form == Deployment.THREE ? "server" : "master") + index);
     }
 
-    /** Kills all processes at the same time. */
+    /** Kills all processes simultaneously. */
     void killAll() throws InterruptedException {
         for (ManagedProcess process : processes.values()) process.signal(Signal.KILL);
         for (ManagedProcess process : processes.values()) process.kill();
     }
 
-    /** Something that is tried until it succeeds. */
+    /** A condition that is polled until it holds. */
     interface Condition {
         boolean holds() throws InterruptedException;
     }
 
     /**
-     * Waits until a condition holds, 5 minutes at most.
+     * Waits up to 5 minutes for a condition to hold.
      *
-     * @throws AssertionError if it does not, or if a server ends by itself meanwhile
+     * @throws AssertionError on timeout, or if a server exits unexpectedly
      */
     void await(String what, Ticker ticker, Condition condition) throws InterruptedException {
         long startNanos = ticker.nanos();
@@ -139,7 +142,7 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Waits until a master accepts connections, with little processor time, because that would delay the start. */
+    /** Waits until a master accepts connections. Uses little CPU, so as not to slow down its startup. */
     void awaitOpen(int index) throws InterruptedException {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), masterPorts.get(index).http());
         Await.until("the port of " + master(index) + " is open", Await.LONGEST, () -> {
@@ -163,7 +166,7 @@ final class Cluster implements AutoCloseable {
         });
     }
 
-    /** Waits until all volume servers are connected, according to every master. */
+    /** Waits until every master reports all volume servers as connected. */
     void awaitHealthy() throws InterruptedException {
         for (int i = 0; i < SERVERS; i++) {
             String master = master(i);

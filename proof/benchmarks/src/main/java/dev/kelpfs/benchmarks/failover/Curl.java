@@ -11,26 +11,37 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Stores files with {@code curl}, like a user at a terminal: first at a master, then at a volume server. Safe for all
- * threads.
+ * Uploads files with {@code curl}, as a user would: assign from a master, then upload to a volume server. Thread-safe.
  */
 final class Curl {
     private static final Pattern ASSIGNED = Pattern.compile("\"fid\":\"([^\"]+)\".*\"url\":\"([^\"]+)\"");
 
     private final Path file;
 
-    /** @param file the file to store */
+    /**
+     * Creates a client.
+     *
+     * @param file the file to upload
+     */
     Curl(Path file) {
         this.file = file;
     }
 
-    /** Assigns a file id, with a single request. @return host, port and file id, with a slash between; empty if it failed */
+    /**
+     * Assigns a file id with a single request.
+     *
+     * @return {@code host:port/fid}, or empty on failure
+     */
     Optional<String> assign(String master, String query) throws InterruptedException {
         Matcher found = ASSIGNED.matcher(run("-m", "30", "http://" + master + "/dir/assign" + query));
         return found.find() ? Optional.of(found.group(2) + "/" + found.group(1)) : Optional.empty();
     }
 
-    /** Assigns an id and stores the file. @return whether both succeeded */
+    /**
+     * Assigns an id and uploads the file.
+     *
+     * @return whether both steps succeeded
+     */
     boolean write(String master) throws InterruptedException {
         Optional<String> place = assign(master, "");
         return place.isPresent()

@@ -1,10 +1,13 @@
 package dev.kelpfs.benchmarks.failover;
 
-/** How three masters and three volume servers are distributed to processes. */
+/** Process layout for three masters and three volume servers. */
 enum Deployment {
-    /** {@code weed master} and {@code weed volume}, in separate processes: if a master is killed, all volume servers continue. */
+    /**
+     * Separate {@code weed master} and {@code weed volume} processes: killing a master leaves all volume servers
+     * running.
+     */
     SIX("six", "six processes"),
-    /** {@code weed server}: master and volume server share a process and are killed together. */
+    /** {@code weed server}: a master and a volume server share a process and are killed together. */
     THREE("three", "three processes");
 
     final String word;

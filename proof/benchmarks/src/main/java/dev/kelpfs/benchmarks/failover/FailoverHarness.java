@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
-/** Measures how long clusters take to start, to replace a leader, and to restart, and prints one table. */
+/** Measures cluster startup, leader failover and restart times, and prints them in one table. */
 public final class FailoverHarness {
     private static final long START_MILLIS = 6_000;
     private static final long KNOWN_MILLIS = 10_000;
-    /** Of failures that take long to get over. */
+    /** Number of rounds for failures with a slow recovery. */
     private static final int FEW_ROUNDS = 3;
 
     private final FailoverOptions options;
@@ -31,7 +31,11 @@ public final class FailoverHarness {
         this.yardstick = new MachineSpeed(ticker);
     }
 
-    /** @param args see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) {
         FailoverOptions options;
         try {
@@ -45,12 +49,12 @@ public final class FailoverHarness {
             System.exit(new FailoverHarness(options, Ticker.system(), asking).run() ? 0 : 1);
         } catch (Throwable failed) {
             failed.printStackTrace();
-            // Threads of simulated servers would keep this process alive.
+            // The simulated servers' threads would otherwise keep the process alive.
             System.exit(1);
         }
     }
 
-    /** @return whether nothing failed */
+    /** Runs all measurements and returns whether they succeeded. */
     private boolean run() throws Exception {
         if (options.servers() > 0) {
             measureLarge();

@@ -5,16 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The command line options.
+ * Command-line options.
  *
  * @param weed the launcher under test
- * @param rounds number of leaders to kill, and to stop, in each form
- * @param fresh number of starts with empty directories, in each form
- * @param volumes number of volumes of the cluster that is restarted, or of the large one; 0 to skip the restart
- * @param restarts number of restarts of that cluster
- * @param forms how the servers are distributed to processes
- * @param servers number of simulated volume servers of a large cluster, which is then all that is measured; 0 for none
- * @param only what to measure of the large cluster; empty for everything
+ * @param rounds number of leaders to kill, and to stop, per deployment
+ * @param fresh number of starts from empty directories, per deployment
+ * @param volumes number of volumes in the restarted or large cluster; 0 skips the restart
+ * @param restarts number of times to restart that cluster
+ * @param deployments process layouts to measure
+ * @param servers number of simulated volume servers in a large cluster; if nonzero, only that cluster is measured
+ * @param only large-cluster scenarios to run; empty for all
  */
 record FailoverOptions(
         Path weed, int rounds, int fresh, int volumes, int restarts, List<Deployment> forms, int servers, List<String> only) {
@@ -45,7 +45,11 @@ record FailoverOptions(
         return only.isEmpty() || only.contains(part);
     }
 
-    /** @throws IllegalArgumentException for anything unknown, with the reason */
+    /**
+     * Parses the command line.
+     *
+     * @throws IllegalArgumentException if an argument is invalid; the message gives the reason
+     */
     static FailoverOptions parse(String... arguments) {
         Path weed = Path.of("./weed");
         int rounds = 30;

@@ -10,8 +10,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Starts clusters with empty directories, and measures the first assignment at two masters, sent as soon as their ports
- * are open and never repeated.
+ * Starts clusters from empty directories and times the first assign request on two masters. Each request is sent as
+ * soon as the port is open and is never retried.
  */
 final class FreshClusters {
     private final Path weed;
@@ -40,17 +40,17 @@ final class FreshClusters {
         }
     }
 
-    /** Time from the start to the first assigned id. */
+    /** Returns the times from startup to the first assigned id. */
     List<Long> plainMillis() {
         return plainMillis;
     }
 
-    /** The same with two replicas. */
+    /** Like {@link #plainMillis}, but with two replicas. */
     List<Long> copiedMillis() {
         return copiedMillis;
     }
 
-    /** Number of first requests that failed. */
+    /** Returns the number of first requests that failed. */
     int refused() {
         return refused;
     }
@@ -63,7 +63,7 @@ final class FreshClusters {
         }
     }
 
-    /** Milliseconds, or -1 if the one request got no id. */
+    /** Returns the elapsed milliseconds, or -1 if the single request did not get an id. */
     private long firstId(Cluster cluster, Curl curl, int master, String query, long startNanos) throws InterruptedException {
         cluster.awaitOpen(master);
         return curl.assign(cluster.master(master), query).isPresent() ? ticker.since(startNanos).toMillis() : -1;

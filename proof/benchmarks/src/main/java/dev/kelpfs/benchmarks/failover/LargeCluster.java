@@ -18,12 +18,12 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Three real masters with many simulated volume servers, of which something fails again and again. For one thread. */
+/** Three real masters and many simulated volume servers, with repeated fault injection. Not thread-safe. */
 final class LargeCluster implements AutoCloseable {
     private static final byte[] CONTENT = new byte[1024];
-    /** Time between two failures, so that the cluster has settled. */
+    /** Settle time between two failures. */
     private static final Duration SETTLED = Duration.ofSeconds(5);
-    /** As much longer for each volume: the masters that do not lead prepare for that, and one of them was just started. */
+    /** Additional settle time per volume: follower masters prepare to take over, and one of them has just restarted. */
     private static final Duration SETTLED_EACH = Duration.ofNanos(25_000);
     private static final Duration IDLE = Duration.ofSeconds(20);
     private static final Pattern TOTAL = Pattern.compile("(?m)^Total +[0-9]+ +([0-9]+)");
@@ -38,13 +38,13 @@ final class LargeCluster implements AutoCloseable {
     private final long idleBytes;
 
     /**
-     * One failure.
+     * Measurements for one failure.
      *
-     * @param writeMillis from the failure to the first write by our client that began after it
-     * @param knownMillis until the leader knew which servers are up
-     * @param processorMillis that the leader needed until then
-     * @param residentBytes of the leader, at most
-     * @param lookups of a volume that nothing happened to, at a master that lives on
+     * @param writeMillis time from the failure to the first successful Kelp client write that started after it
+     * @param convergenceMillis time until the leader knew which servers were up
+     * @param cpuMillis leader CPU time until then
+     * @param residentBytes the leader's peak resident memory
+     * @param lookups number of lookups of an unaffected volume on a surviving master
      */
     record Outage(long writeMillis, long knownMillis, long processorMillis, long residentBytes, long lookups, long failedLookups) {}
 
@@ -60,7 +60,7 @@ final class LargeCluster implements AutoCloseable {
         this.client = KelpClient.connect(ClientOptions.of(cluster.masters()));
     }
 
-    /** Returns when all masters know all volumes. */
+    /** Starts the cluster and blocks until every master knows all volumes. */
     static LargeCluster start(Path weed, TestDirectory directory, TextClient asking, Ticker ticker, int servers, int volumes)
             throws IOException, InterruptedException {
         Cluster masters = new Cluster(Deployment.SIX, weed, directory, asking, 0);
@@ -83,7 +83,11 @@ final class LargeCluster implements AutoCloseable {
         return cluster;
     }
 
-    /** Waits until all servers are connected to the leader, and every master finds the last volume. @return the leader */
+    /**
+     * Waits until all servers are connected to the leader, and every master finds the last volume.
+     *
+     * @return the leader
+     */
     private int awaitKnown() throws InterruptedException {
         int leader = awaitConnected();
         for (int i = 0; i < Cluster.SERVERS; i++) {
@@ -93,7 +97,7 @@ final class LargeCluster implements AutoCloseable {
         return leader;
     }
 
-    /** Waits until all servers are connected to the leader, whichever it is. */
+    /** Waits until all servers are connected to the current leader. */
     private int awaitConnected() throws InterruptedException {
         await("all servers are connected to one master", () -> cluster.masters().stream().anyMatch(this::hasAll));
         return cluster.masters().indexOf(cluster.masters().stream().filter(this::hasAll).findFirst().orElseThrow());
@@ -134,7 +138,10 @@ final class LargeCluster implements AutoCloseable {
         return outage;
     }
 
-    /** Kills the servers of one rack, and starts them again afterwards. Known is the loss when the leader finds none of their volumes. */
+    /**
+     * Kills the servers in one rack and restarts them afterwards. The loss counts as detected once the leader finds
+     * none of their volumes.
+     */
     Outage killRack() throws Exception {
         int leader = settledLeader();
         Lookups asked = lookups((leader + 1) % Cluster.SERVERS);
@@ -148,7 +155,7 @@ final class LargeCluster implements AutoCloseable {
         return outage;
     }
 
-    /** Cuts the connections of all volume servers, which connect again in the same moment. There are no lookups. */
+    /** Drops the connections of all volume servers, which then reconnect simultaneously. No lookups are sent. */
     Outage reconnectAll() throws Exception {
         int leader = settledLeader();
         simulated.killAll();
@@ -161,7 +168,7 @@ final class LargeCluster implements AutoCloseable {
         return outage(startNanos, writeMillis, next, next == leader ? before : 0, null);
     }
 
-    /** Kills all servers and masters, and starts them again at the same moment. */
+    /** Kills all servers and masters, and restarts them simultaneously. */
     Outage restartAll() throws Exception {
         settledLeader();
         simulated.killAll();
@@ -213,12 +220,12 @@ final class LargeCluster implements AutoCloseable {
         return cluster.masterProcess(master).status().processorTime().toMillis();
     }
 
-    /** The memory that the leader needs for each copy of a volume: what is alive in its heap, less that of a master without volumes. */
+    /** Returns the leader's memory use per volume replica: its live heap, minus that of a master without volumes. */
     double bytesPerCopy() throws IOException, InterruptedException {
         return (double) (liveBytes(cluster.masterProcess(awaitKnown())) - idleBytes) / volumes;
     }
 
-    /** The share of a core that the leader needs while nothing happens but heartbeats. */
+    /** Returns the fraction of a core that the leader uses when it handles only heartbeats. */
     double idleShare() throws IOException, InterruptedException, KelpException {
         int leader = settledLeader();
         long before = processorMillis(leader);
@@ -227,7 +234,7 @@ final class LargeCluster implements AutoCloseable {
         return (double) (processorMillis(leader) - before) / ticker.since(startNanos).toMillis();
     }
 
-    /** Bytes of all objects that the process still needs. */
+    /** Returns the total size of the process's live objects, in bytes. */
     private static long liveBytes(ManagedProcess process) throws IOException, InterruptedException {
         List<String> command = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), Long.toString(process.pid()), "GC.class_histogram");
@@ -239,7 +246,7 @@ final class LargeCluster implements AutoCloseable {
         return Long.parseLong(total.group(1));
     }
 
-    /** The number of servers in a rack. */
+    /** Returns the number of servers in a rack. */
     int rack() {
         return simulated.firstRackServers();
     }

@@ -20,10 +20,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Kills or stops the leader of a running cluster repeatedly. For one thread. */
+/** Repeatedly kills or stops the leader of a running cluster. Not thread-safe. */
 final class LeaderDeaths implements AutoCloseable {
     private static final byte[] CONTENT = new byte[1024];
-    /** Time between two rounds, so that the cluster has settled. */
+    /** Settle time between two rounds. */
     private static final Duration SETTLED = Duration.ofSeconds(5);
 
     private final Cluster cluster;
@@ -33,7 +33,7 @@ final class LeaderDeaths implements AutoCloseable {
     private final KelpClient client;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    /** The results of all rounds with one kind of {@link MasterDeath}. */
+    /** Results of all rounds for one kind of {@link MasterFailure}. */
     record Figures(List<Long> curlMillis, List<Long> clientMillis, long lookups, long failedLookups) {}
 
     private LeaderDeaths(Cluster cluster, Curl curl, TextClient asking, Ticker ticker) {
@@ -83,7 +83,7 @@ final class LeaderDeaths implements AutoCloseable {
         return new Figures(curlMillis, clientMillis, lookups, failedLookups);
     }
 
-    /** A volume on a server that is not killed. */
+    /** Returns a volume on a server that will not be killed. */
     private String volumeThatStays(int survivor) throws InterruptedException {
         return Await.value("an id on " + cluster.volume(survivor), Await.LONGEST, () -> {
             Optional<String> place = curl.assign(cluster.master(survivor), "?dataNode=" + cluster.volume(survivor));

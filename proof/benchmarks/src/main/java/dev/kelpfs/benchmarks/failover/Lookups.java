@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 
-/** Sends lookups of one volume to a master in a loop, and counts them. Read the counts after {@link #end}. */
+/** Looks up one volume on a master in a loop and counts the results. Read the counts after {@link #stop}. */
 final class Lookups {
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final Duration PAUSE = Duration.ofMillis(5);
@@ -24,7 +24,11 @@ final class Lookups {
         this.thread = new Thread(this::run, "lookups");
     }
 
-    /** Begins. @param expected what a right answer contains */
+    /**
+     * Starts the loop.
+     *
+     * @param expected text that a correct response contains
+     */
     static Lookups start(TextClient asking, String master, String volume, String expected) {
         Lookups lookups = new Lookups(asking, master, volume, expected);
         lookups.thread.setDaemon(true);
@@ -56,17 +60,17 @@ final class Lookups {
         }
     }
 
-    /** Number of lookups. */
+    /** Returns the number of lookups sent. */
     long asked() {
         return asked;
     }
 
-    /** Number of failed lookups. */
+    /** Returns the number of failed lookups. */
     long failed() {
         return failed;
     }
 
-    /** Stops; returns after the last response. */
+    /** Stops the loop and waits for the last response. */
     void end() throws InterruptedException {
         ended = true;
         thread.join();

@@ -21,14 +21,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Kills and restarts a cluster of six processes with many volumes. */
+/** Kills and restarts a six-process cluster that has many volumes. */
 final class ManyVolumes {
     private static final int BATCH = 100;
     private static final Pattern VOLUME = Pattern.compile("\"Id\":([0-9]+)");
 
     private ManyVolumes() {}
 
-    /** For each restart, the time until the next write, and until every master finds every volume. */
+    /** Per-restart times until the next write succeeds, and until every master finds every volume. */
     record Figures(List<Long> writeMillis, List<Long> foundMillis) {}
 
     static Figures measure(Path weed, TextClient asking, Ticker ticker, MachineSpeed yardstick, int volumes, int restarts)
@@ -75,7 +75,10 @@ final class ManyVolumes {
         return ids;
     }
 
-    /** Looks up all volumes in one request, because single ones would take longer than the measured time. */
+    /**
+     * Looks up all volumes in a single request, because individual lookups would take longer than the interval being
+     * measured.
+     */
     private static void awaitFound(Cluster cluster, Set<String> ids) throws InterruptedException {
         LookupVolumeRequest all = LookupVolumeRequest.newBuilder().addAllVolumeOrFileIds(ids).build();
         try (RpcRuntime runtime = RpcRuntime.start(1, Executors.newVirtualThreadPerTaskExecutor());

@@ -37,9 +37,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.stream.IntStream;
 
 /**
- * Volume servers without disks that start and die together. Each has the heartbeats of a real one, over connections of its own and
- * at an address of its own in 127.0.0.0/8. All answer pings, tell about their disks, and take files without
- * keeping them. For one thread.
+ * A group of diskless volume servers that start and fail together. Each sends real heartbeats over dedicated
+ * connections and has a distinct address in 127.0.0.0/8. All of them respond to pings, report disk status, and accept
+ * uploads but discard the data. Not thread-safe.
  */
 final class SimulatedRack implements AutoCloseable {
     private static final int ADDRESSES_PER_BLOCK = 250;
@@ -55,12 +55,16 @@ final class SimulatedRack implements AutoCloseable {
     private RpcServer pings;
     private HttpServer files;
 
-    /** What all racks share. */
+    /** Resources shared by all racks. */
     record Shared(List<ServerAddress> masters, RpcRuntime runtime, ExecutorService threads, Ticker ticker) {}
 
     private record SimulatedServer(NodeIdentity node, NodeSnapshot snapshot) {}
 
-    /** @param first number of the first server; its volumes have the ids from {@code first * volumesEach + 1} on */
+    /**
+     * Starts a rack.
+     *
+     * @param first index of the first server; its volume ids start at {@code first * volumesEach + 1}
+     */
     SimulatedRack(Shared shared, String name, int first, int servers, int volumesEach) throws IOException {
         this.shared = shared;
         this.servers = IntStream.range(first, first + servers).mapToObj(server -> {
@@ -72,7 +76,7 @@ final class SimulatedRack implements AutoCloseable {
         start();
     }
 
-    /** Starts all servers at the same moment. */
+    /** Starts all servers simultaneously. */
     void start() throws IOException {
         pings = RpcServer.start(
                 shared.runtime, RpcServerOptions.on(List.of(new InetSocketAddress(ports.grpc()))), List.of(new Pings()), () -> "");
@@ -89,7 +93,7 @@ final class SimulatedRack implements AutoCloseable {
         }
     }
 
-    /** Ends all servers as {@code kill -9} does: their connections break, and their ports refuse new ones. */
+    /** Simulates {@code kill -9} on all servers: their connections drop, and their ports refuse new ones. */
     void kill() {
         files.stop(0);
         pings.close();
@@ -101,17 +105,17 @@ final class SimulatedRack implements AutoCloseable {
         CompletableFuture.allOf(loops.stream().map(loop -> CompletableFuture.runAsync(loop::close, shared.threads))
                 .toArray(CompletableFuture[]::new)).join();
         loops.clear();
-        // A loop may have opened a connection before it ended.
+        // A loop may have opened a connection just before it stopped.
         channels.forEach(RpcChannels::close);
         channels.clear();
     }
 
-    /** How many servers a master has accepted, and not lost. */
+    /** Returns the number of servers currently connected to a master. */
     int connectedTo(ServerAddress master) {
         return (int) loops.stream().filter(loop -> loop.master().filter(master::isSameServer).isPresent()).count();
     }
 
-    /** Host and port of the last server. */
+    /** Returns the last server's host and port. */
     String lastAddress() {
         return servers.getLast().node.nodeId();
     }

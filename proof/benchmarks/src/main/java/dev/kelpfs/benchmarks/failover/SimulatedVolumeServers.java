@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Many volume servers without disks, in ten racks. Each volume is on one of them. For one thread. */
+/** Many diskless volume servers in ten racks. Each volume is on exactly one server. Not thread-safe. */
 public final class SimulatedVolumeServers implements AutoCloseable {
     private static final int RACKS = 10;
 
@@ -19,7 +19,11 @@ public final class SimulatedVolumeServers implements AutoCloseable {
     private final int volumesEach;
     private final int firstRack;
 
-    /** Starts all servers at the same moment. @param volumesEach with the ids from 1 on, each on one server */
+    /**
+     * Starts all servers simultaneously.
+     *
+     * @param volumesEach number of volumes per server; ids start at 1
+     */
     public SimulatedVolumeServers(List<ServerAddress> masters, int servers, int volumesEach, Ticker ticker) throws IOException {
         this.volumesEach = volumesEach;
         this.firstRack = servers / RACKS;
@@ -30,22 +34,22 @@ public final class SimulatedVolumeServers implements AutoCloseable {
         }
     }
 
-    /** How many servers a master has accepted, and not lost. */
+    /** Returns the number of servers currently connected to a master. */
     public int connectedTo(ServerAddress master) {
         return racks.stream().mapToInt(rack -> rack.connectedTo(master)).sum();
     }
 
-    /** The number of servers in the first rack, which {@link #killRack} ends. */
+    /** Returns the number of servers in the first rack, which {@link #killRack} kills. */
     int firstRackServers() {
         return firstRack;
     }
 
-    /** The id of the last volume in the first rack. */
+    /** Returns the id of the last volume in the first rack. */
     int lastVolumeOfFirstRack() {
         return firstRack * volumesEach;
     }
 
-    /** Host and port of the server that has the last volume. */
+    /** Returns the host and port of the server that holds the last volume. */
     String lastAddress() {
         return racks.getLast().lastAddress();
     }

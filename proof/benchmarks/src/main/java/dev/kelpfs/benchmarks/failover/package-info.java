@@ -1,6 +1,6 @@
 /**
- * Measures how long clients wait when masters fail: three masters and three volume servers as processes, with writes by
- * {@code curl} and the Java client, and constant lookups. Start with
- * {@link dev.kelpfs.benchmarks.failover.FailoverHarness}; what is measured is in {@code benchmarks/README.md}.
+ * Measures how long clients wait when masters fail. Runs three masters and three volume servers as processes, with
+ * writes from {@code curl} and the Java client, and continuous lookups. Start at
+ * {@link dev.kelpfs.benchmarks.failover.FailoverHarness}; {@code benchmarks/README.md} describes the measurements.
  */
 package dev.kelpfs.benchmarks.failover;

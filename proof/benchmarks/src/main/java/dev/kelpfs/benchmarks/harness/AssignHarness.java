@@ -7,13 +7,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** Measures whether assignments take longer the more volumes a master knows. */
+/** Measures how the cost of an assign request scales with the number of volumes on a master. */
 public final class AssignHarness {
     private static final double TIMES_AT_MOST = 1.1;
 
     private AssignHarness() {}
 
-    /** @param args see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) throws IOException, InterruptedException {
         RoundsOptions options;
         try {

@@ -22,29 +22,36 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Compares assignments by a master that knows 1,000 volumes on 10 simulated servers with one that knows a million on 1,000. */
+/**
+ * Compares assign requests on a master with 1,000 volumes on 10 simulated servers against one with a million volumes on
+ * 1,000.
+ */
 final class AssignScaling {
     private static final String HOST = "127.0.0.1";
     private static final int FEW_SERVERS = 10;
     private static final int FEW_VOLUMES_EACH = 100;
     private static final int MANY_SERVERS = 1_000;
     private static final int MANY_VOLUMES_EACH = 1_000;
-    /** A million volumes need more than masters take by default. */
+    /** A million volumes need more than the master's default heap. */
     private static final String MEMORY = "-Xmx2000m";
     private static final int CONNECTIONS = 64;
     private static final Duration LOAD = Duration.ofSeconds(2);
     private static final double NANOS_PER_MICRO = 1e3;
-    /** For the start of the master, and then for the volumes of each server. */
+    /** Timeout for master startup, and then for each server's volumes to register. */
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private AssignScaling() {}
 
-    /** @param processorMicros that the master needed for each assignment */
+    /**
+     * Measured throughput.
+     *
+     * @param cpuMicros master CPU time per assign request
+     */
     record Rate(double perSecond, double processorMicros) {}
 
-    /** Assignments in one round. */
+    /** Results of one round. */
     record Round(Rate few, Rate many) {
-        /** Processor time decides, because others may use the machine, too. */
+        /** Returns the ratio of CPU times, which is used because the machine may be shared. */
         double timesAsLong() {
             return many.processorMicros / few.processorMicros;
         }

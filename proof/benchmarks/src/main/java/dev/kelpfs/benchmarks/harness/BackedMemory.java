@@ -5,9 +5,9 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
 /**
- * Touches free memory before a load that fills the page cache. A virtual machine returns unused memory to its host
- * after some seconds, and needs microseconds for each page to get it back. Without this, that time would be counted for
- * the server.
+ * Pre-touches free memory before a load that fills the page cache. A virtual machine returns unused memory to its host
+ * within seconds, and faulting it back in takes microseconds per page. Without this step, that time would be attributed
+ * to the server.
  */
 final class BackedMemory {
     private static final long MAX_BYTES = 2L << 30;
@@ -15,7 +15,7 @@ final class BackedMemory {
 
     private BackedMemory() {}
 
-    /** Touches this much memory, at most 2 GiB, and frees it at once. */
+    /** Touches this much memory, up to 2 GiB, and frees it immediately. */
     static void claim(long bytes) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment memory = arena.allocate(Math.min(bytes, MAX_BYTES));

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Compares reads of small files from a normal and an erasure-coded volume on the same volume server. */
+/** Compares small-file reads from a regular volume and an erasure-coded volume on the same volume server. */
 public final class CodedReads {
     private static final int FILES = 20_000;
     private static final int FILE_BYTES = 1024;
@@ -30,10 +30,10 @@ public final class CodedReads {
     public record Rates(double plain, double coded) {}
 
     /**
-     * Starts the servers, stores the files and reads them; one more round warms up.
+     * Starts the servers, stores the files and reads them, after one extra warm-up round.
      *
      * @param weed the launcher under test
-     * @throws IOException if a read failed
+     * @throws IOException if a read fails
      */
     public static List<Rates> measure(Path weed, int rounds, Ticker ticker) throws IOException, InterruptedException {
         Seed seed = Seed.announced("bench ec");

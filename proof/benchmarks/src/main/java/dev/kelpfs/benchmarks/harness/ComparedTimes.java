@@ -6,24 +6,28 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** A table of how long programs take, beside what they are compared with. For one thread. */
+/** A table of run times compared with their baselines. Not thread-safe. */
 final class ComparedTimes {
     private final Ticker ticker = Ticker.system();
     private final MarkdownTable table = new MarkdownTable("", "median", "target", "");
     private final Runnable finished;
 
-    /** @param finished called after everything that was timed */
+    /**
+     * Creates a table.
+     *
+     * @param finished called after each timed operation
+     */
     ComparedTimes(Runnable finished) {
         this.finished = finished;
     }
 
-    /** Something that takes time. */
+    /** An operation to time. */
     @FunctionalInterface
     interface Work {
         void run() throws IOException, InterruptedException;
     }
 
-    /** @return seconds */
+    /** Runs an operation and returns the elapsed seconds. */
     double time(Work work) throws IOException, InterruptedException {
         long start = ticker.nanos();
         work.run();
@@ -31,7 +35,11 @@ final class ComparedTimes {
         return ticker.since(start).toNanos() / 1e9;
     }
 
-    /** Runs a line of the shell, whose output is dropped. @return seconds */
+    /**
+     * Runs a shell command, discarding its output.
+     *
+     * @return the elapsed seconds
+     */
     double run(Path directory, String line) throws IOException, InterruptedException {
         return time(() -> {
             Process shell = new ProcessBuilder("sh", "-ec", line).directory(directory.toFile()).inheritIO()
@@ -40,12 +48,16 @@ final class ComparedTimes {
         });
     }
 
-    /** Adds a row for what others are compared with. */
+    /** Adds a baseline row. */
     void usual(String name, List<Double> seconds) {
         row(name, text("%.2f s", median(seconds)), "", "");
     }
 
-    /** Adds a row for what is compared. @param atMost how many times as long it may take */
+    /**
+     * Adds a row that is compared with a baseline.
+     *
+     * @param maxRatio maximum allowed ratio to the baseline
+     */
     void compared(String name, List<Double> seconds, List<Double> usual, double atMost) {
         double times = median(seconds) / median(usual);
         row("  " + name, text("%.2f s", median(seconds)) + text(", %.2fx", times), text("<= %.2fx", atMost),
@@ -56,7 +68,7 @@ final class ComparedTimes {
         row(name, text("%.0f MB", bytes / 1e6), text("<= %.0f MB", atMost), bytes / 1e6 > atMost ? "MISSED" : "");
     }
 
-    /** Shows it at once, too, as the next one may take minutes. */
+    /** Adds a row and also prints it immediately, since the next one may take minutes. */
     private void row(String... cells) {
         System.out.println(String.join(" | ", cells));
         table.row(cells);

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Measures the console of a large cluster: how long each page takes, and what the console costs while nobody looks. The volume servers are
- * simulated; master, filer, S3 gateway and console are real processes.
+ * Benchmarks the console on a large cluster: page load times, and idle overhead when no one is using it. The volume
+ * servers are simulated; the master, filer, S3 gateway and console are real processes.
  */
 public final class ConsoleHarness {
     private static final int SERVERS = 50;
@@ -23,7 +23,7 @@ public final class ConsoleHarness {
     private static final double MOST_MILLIS = 1000;
     private static final double MOST_SHARE = 0.01;
     private static final Duration LONGEST_START = Duration.ofMinutes(2);
-    /** After a start, the JVM compiles for a while. */
+    /** Time for JIT compilation to settle after startup. */
     private static final Duration SETTLED = Duration.ofSeconds(30);
     private static final Duration IDLE = Duration.ofSeconds(60);
 
@@ -32,7 +32,11 @@ public final class ConsoleHarness {
 
     private ConsoleHarness() {}
 
-    /** @param args see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) throws IOException, InterruptedException {
         RoundsOptions options;
         try {
@@ -80,7 +84,7 @@ public final class ConsoleHarness {
         return ServerAddress.parse(HttpFiles.hostPort(servers.master()));
     }
 
-    /** All pages, in the order of the menu, with those that show much. */
+    /** Returns all pages in menu order, including the data-heavy views. */
     private static List<String> pages(ConsolePages console) throws IOException, InterruptedException {
         String inPrefix = "objects?bucket=" + LargePrefix.BUCKET + "&prefix=" + LargePrefix.PREFIX;
         return List.of("", "?span=day", "servers", "volumes", "volumes?state=FEW", "volumes?after=" + VOLUMES / 2, "repairs", "buckets",
@@ -104,7 +108,7 @@ public final class ConsoleHarness {
         return String.format(Locale.ROOT, "%.0f ms", millis);
     }
 
-    /** The share of a core that a process takes while nothing happens. */
+    /** Returns the fraction of a core that a process uses when idle. */
     private double share(ManagedProcess process) throws IOException, InterruptedException {
         long before = processorMillis(process);
         long startNanos = ticker.nanos();

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code weed admin} as a process of its own, and a client that has logged in. For one thread. */
+/** Runs {@code weed admin} as a separate process, with a logged-in client. Not thread-safe. */
 final class ConsolePages implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
@@ -74,7 +74,7 @@ final class ConsolePages implements AutoCloseable {
         return client.send(HttpRequest.newBuilder(address(page)).build(), BodyHandlers.ofString());
     }
 
-    /** The milliseconds until the whole page is there. */
+    /** Returns the time to load the whole page, in milliseconds. */
     double millis(String page) throws IOException, InterruptedException {
         long startNanos = ticker.nanos();
         HttpResponse<String> answer = get(page);
@@ -83,7 +83,7 @@ final class ConsolePages implements AutoCloseable {
         throw new IOException("page " + page + " returned " + answer.statusCode() + ": " + answer.body());
     }
 
-    /** The page that "Next" leads to. */
+    /** Returns the target of the page's "Next" link. */
     String next(String page) throws IOException, InterruptedException {
         Matcher link = NEXT.matcher(get(page).body());
         if (!link.find()) throw new IOException("page " + page + " has no Next link");

@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * Compares writes with one and two replicas on one machine: two volume servers, with the load on one of them. The other
- * one is idle during writes with one replica.
+ * Compares writes with one and two replicas on a single machine. There are two volume servers, and the load goes to one
+ * of them; the other is idle during single-replica writes.
  */
 public final class CopiesHarness {
     private static final int FILE_BYTES = 1024;
@@ -30,7 +30,7 @@ public final class CopiesHarness {
     private static final int MIN_PERCENT = 45;
     private static final Duration WARM_UP = Duration.ofSeconds(3);
 
-    /** What is compared. */
+    /** The replica counts being compared. */
     private enum Copies {
         ONE("000"),
         TWO("001");
@@ -56,7 +56,11 @@ public final class CopiesHarness {
         for (Copies copies : Copies.values()) samples.put(copies, new ArrayList<>());
     }
 
-    /** @param args see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) throws Exception {
         CopiesHarness harness;
         try {
@@ -82,7 +86,7 @@ public final class CopiesHarness {
                 for (Copies copies : Copies.values()) {
                     Duration duration = warmUp ? WARM_UP : Duration.ofSeconds(options.seconds());
                     Path fresh = directory.resolve("fresh");
-                    // Assigns ids of volumes on the server under load.
+                    // Assign ids from volumes on the server under load.
                     String query = "&replication=" + copies.replication
                             + "&dataNode=" + HttpFiles.hostPort(servers.first().address());
                     new TargetFiles(http, servers.master().address(), query, random)

@@ -13,7 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** A master and two volume servers in one rack, each a process with default flags. */
+/** A master and two volume servers in one rack, each in a separate process with default flags. */
 final class CopyServers implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
@@ -43,7 +43,7 @@ final class CopyServers implements AutoCloseable {
         }
     }
 
-    /** Starts all three and waits until a file with two replicas can be stored. */
+    /** Starts all three servers and waits until a file with two replicas can be stored. */
     static CopyServers start(HttpFiles http, Path weed, TestDirectory directory) throws InterruptedException {
         return new CopyServers(http, weed, directory);
     }
@@ -52,7 +52,7 @@ final class CopyServers implements AutoCloseable {
         return master;
     }
 
-    /** The volume server under load. */
+    /** Returns the volume server under load. */
     Process first() {
         return first;
     }
@@ -61,7 +61,7 @@ final class CopyServers implements AutoCloseable {
         return second;
     }
 
-    /** User and system time of both volume servers. */
+    /** Returns the combined user and system CPU time of both volume servers. */
     Duration volumeProcessorTime() throws IOException {
         return first.process().status().processorTime().plus(second.process().status().processorTime());
     }

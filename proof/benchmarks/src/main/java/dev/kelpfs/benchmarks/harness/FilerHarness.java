@@ -11,8 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Measures files with names: small ones by path against by id, renames of large directories, very many names in one directory, and a
- * large file. Exits with 1 if a request failed.
+ * Benchmarks the filer: small files by path versus by id, renames of large directories, a directory with very many
+ * entries, and a large file. Exits with status 1 if any request failed.
  */
 public final class FilerHarness {
     private static final int SMALL_FILE_BYTES = 1024;
@@ -28,7 +28,11 @@ public final class FilerHarness {
         this.options = options;
     }
 
-    /** @param args see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) throws Exception {
         FilerHarness harness;
         try {

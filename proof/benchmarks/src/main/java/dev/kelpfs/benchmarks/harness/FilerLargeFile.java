@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Measures one large file by path against files of 64 MiB by id, as {@code bench large} transfers them. */
+/** Compares one large file by path with 64 MiB files by id, transferred as in {@code bench large}. */
 final class FilerLargeFile {
     private static final int PIECE_BYTES = 64 << 20;
     private static final double MIB = 1 << 20;
@@ -18,7 +18,11 @@ final class FilerLargeFile {
     private final int pieces;
     private final int rounds;
 
-    /** @param mebibytes size of the file */
+    /**
+     * Creates the benchmark.
+     *
+     * @param mebibytes the file size
+     */
     FilerLargeFile(Ticker ticker, int mebibytes, int rounds) {
         this.ticker = ticker;
         this.pieces = Math.max(1, (int) (mebibytes * MIB / PIECE_BYTES));

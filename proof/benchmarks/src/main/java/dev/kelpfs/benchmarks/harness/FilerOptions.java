@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The command line options of {@link FilerHarness}.
+ * Command-line options for {@link FilerHarness}.
  *
- * @param parts what is measured: some of {@link #ALL}
- * @param names number of names in the large directory of the store
+ * @param parts benchmarks to run: a subset of {@link #ALL}
+ * @param names number of entries in the store's large directory
  * @param renamed number of files in the renamed directory
  * @param mebibytes size of the large file
  */
@@ -23,7 +23,11 @@ record FilerOptions(HarnessOptions common, Set<String> parts, int names, int ren
     private static final String USAGE = "usage: bench filer [-only=small,rename,names,large] [-names=1000000] [-renamed=100000] [-mib=1024]"
             + " [-rounds=5] [-seconds=4] [-connections=64] [-load=wrk|own] [-dir=<parent of data directories>]";
 
-    /** @throws IllegalArgumentException for anything unknown, with the reason */
+    /**
+     * Parses the command line.
+     *
+     * @throws IllegalArgumentException if an argument is invalid; the message gives the reason
+     */
     static FilerOptions parse(String... arguments) {
         Set<String> parts = ALL;
         int names = 1_000_000;

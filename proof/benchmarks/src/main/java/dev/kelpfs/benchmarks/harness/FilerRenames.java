@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Measures {@code AtomicRenameEntry} of a directory with many files against an empty one. */
+/** Compares {@code AtomicRenameEntry} on a directory with many files and on an empty one. */
 final class FilerRenames {
     private static final int THREADS = 64;
     private static final int WARM_UP = 200;
@@ -48,7 +48,8 @@ final class FilerRenames {
             for (int i = 0; i < rounds; i++) {
                 empty.add(rename(client, "empty", WARM_UP + i));
                 full.add(rename(client, "full", i));
-                // Waits until followers know the new path of every file; another rename would wait for that.
+                // Blocks until followers have seen every file's new path; otherwise the next rename would wait for
+                // that.
                 create(client, "/full-" + (i + 1), "last", FILE_MODE);
             }
             double times = Medians.of(full, millis -> millis) / Medians.of(empty, millis -> millis);
@@ -59,7 +60,7 @@ final class FilerRenames {
         }
     }
 
-    /** @return the time in milliseconds */
+    /** Renames a directory and returns the elapsed milliseconds. */
     private double rename(FilerClient client, String name, int number) throws FilerException {
         long start = ticker.nanos();
         client.rename("/" + name + (number == 0 ? "" : "-" + number), "/" + name + "-" + (number + 1));

@@ -25,14 +25,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.random.RandomGenerator;
 
-/** Compares small files by path with the same files by id, in one process. */
+/** Compares access to small files by path and by id, in one process. */
 final class FilerSmallFiles {
     private static final int FILES_TO_READ = 5_000;
     private static final int DIRECTORIES = 200;
-    /** More than can be stored in a second; by path, a fourth is. */
+    /** Exceeds the number of files that can be stored per second. A quarter of it suffices for writes by path. */
     private static final int FRESH_PER_SECOND = 120_000;
     private static final Duration WARM_UP = Duration.ofSeconds(8);
-    /** An upload by path is much code, which a JVM that shares two cores with the load compiles for a minute. */
+    /**
+     * Uploading by path runs a lot of code, which takes a minute to JIT-compile when the JVM shares two cores with the
+     * load generator.
+     */
     private static final int PUT_WARM_UPS = 7;
 
     private final HarnessOptions options;
@@ -46,7 +49,7 @@ final class FilerSmallFiles {
     private final Map<Load, List<Sample>> samples = new EnumMap<>(Load.class);
     private int freshLists;
 
-    /** The kinds of load. */
+    /** The workload types. */
     private enum Load {
         GET_BY_ID("GET by file id"), GET_BY_PATH("GET by path"), ASSIGN("dir/assign"), POST_BY_ID("POST by file id"),
         PUT_BY_PATH("PUT by path");
@@ -58,7 +61,11 @@ final class FilerSmallFiles {
         }
     }
 
-    /** @param directory for lists of targets */
+    /**
+     * Creates the benchmark.
+     *
+     * @param directory where target lists are written
+     */
     FilerSmallFiles(HarnessOptions options, HttpFiles http, OneProcess server, LoadGenerator load, Path directory, byte[] content) {
         this.options = options;
         this.http = http;
@@ -70,7 +77,11 @@ final class FilerSmallFiles {
         for (Load kind : Load.values()) samples.put(kind, new ArrayList<>());
     }
 
-    /** Runs all rounds. @return the number of failed requests */
+    /**
+     * Runs all rounds.
+     *
+     * @return the number of failed requests
+     */
     long measure(MarkdownTable table) throws IOException, InterruptedException {
         files.store(directory.resolve("ids"), FILES_TO_READ, content);
         writePaths(directory.resolve("paths"), "/read", FILES_TO_READ);
@@ -135,7 +146,7 @@ final class FilerSmallFiles {
         return new Workload(filer, "PUT", targets, Workload.Order.SEQUENTIAL, List.of("Content-Type: application/octet-stream"), content);
     }
 
-    /** Paths in {@value #DIRECTORIES} directories, shuffled. */
+    /** Writes a shuffled list of paths spread over {@value #DIRECTORIES} directories. */
     private void writePaths(Path list, String root, int count) throws IOException {
         List<Integer> numbers = new ArrayList<>(count);
         for (int i = 0; i < count; i++) numbers.add(i);
@@ -162,7 +173,7 @@ final class FilerSmallFiles {
         share(table, Load.PUT_BY_PATH, writes, 45, 60);
     }
 
-    /** Each file takes the time of one assignment and that of one POST. */
+    /** Returns the by-id write rate, where each file costs one assign request and one POST. */
     private double storedByIdPerSecond(int round) {
         return 1 / (1 / rate(Load.ASSIGN, round) + 1 / rate(Load.POST_BY_ID, round));
     }

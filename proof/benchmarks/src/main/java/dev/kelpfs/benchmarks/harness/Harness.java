@@ -17,7 +17,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Runs all measurements in rounds and prints the table. Exits with 1 if a request failed. */
+/** Runs all measurements in rounds and prints the results table. Exits with status 1 if any request failed. */
 public final class Harness {
     private static final int FILE_BYTES = 1024;
     private static final Duration SETTLE = Duration.ofSeconds(4);
@@ -35,7 +35,11 @@ public final class Harness {
         for (LoadKind kind : LoadKind.values()) samples.put(kind, new ArrayList<>());
     }
 
-    /** @param args see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) throws Exception {
         Seed seed = Seed.announced("bench");
         Report report;
@@ -54,7 +58,7 @@ public final class Harness {
         List<Duration> starts = new ArrayList<>();
         try (HttpFiles http = new HttpFiles(); TestDirectory directory = TestDirectory.create("bench")) {
             SmallFigures small = new SmallFigures(http, ticker, options.weed());
-            // The first start is not measured, because it builds missing files and reads everything from disk.
+            // The first start is not measured, because it generates missing files and reads everything from disk.
             small.startToFirstFile(content);
             for (int i = 0; i < options.rounds(); i++) starts.add(small.startToFirstFile(content));
             long version = small.versionPeakBytes();
@@ -86,7 +90,7 @@ public final class Harness {
         }
     }
 
-    /** wrk if it is installed and wanted, else our own. */
+    /** Returns wrk if it is installed and selected, otherwise the built-in load generator. */
     static LoadGenerator generator(HarnessOptions options, Ticker ticker, Path directory) throws InterruptedException {
         if (options.ownLoad()) return new OwnLoad(ticker);
         return WrkLoad.find(directory).<LoadGenerator>map(wrk -> wrk).orElseGet(() -> new OwnLoad(ticker));

@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The command line options of the harness.
+ * Command-line options for the harness.
  *
  * @param weed the launcher under test
  * @param rounds number of rounds; the table shows medians
  * @param seconds duration of one measurement
  * @param connections number of keep-alive connections
- * @param ownLoad whether the built-in load generator is used even if wrk is installed
- * @param directory parent of the data directories, on the disk to be measured
- * @param against the launcher to compare with, for {@link PairsHarness}
+ * @param ownLoad whether to use the built-in load generator even if wrk is installed
+ * @param directory parent of the data directories, on the disk under test
+ * @param against the baseline launcher, for {@link PairsHarness}
  */
 record HarnessOptions(
         Path weed, int rounds, int seconds, int connections, boolean ownLoad, Path directory, Optional<Path> against) {
@@ -32,7 +32,11 @@ record HarnessOptions(
         }
     }
 
-    /** @throws IllegalArgumentException for anything unknown, with the reason */
+    /**
+     * Parses the command line.
+     *
+     * @throws IllegalArgumentException if an argument is invalid; the message gives the reason
+     */
     static HarnessOptions parse(String... arguments) {
         Map<String, String> given = new HashMap<>();
         for (String argument : arguments) {

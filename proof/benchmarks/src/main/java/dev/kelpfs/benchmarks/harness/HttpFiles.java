@@ -13,7 +13,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Assigns file ids and stores files over HTTP. Safe for all threads. */
+/** Assigns file ids and stores files over HTTP. Thread-safe. */
 final class HttpFiles implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -23,7 +23,7 @@ final class HttpFiles implements AutoCloseable {
             .connectTimeout(TIMEOUT)
             .build();
 
-    /** Consecutive ids in one volume, and its server. */
+    /** A range of consecutive ids in one volume, and the volume's server. */
     record Range(FileId first, int count, String url) {
         List<FileId> ids() {
             List<FileId> ids = new ArrayList<>(count);
@@ -32,12 +32,16 @@ final class HttpFiles implements AutoCloseable {
         }
     }
 
-    /** @throws IOException if the response is not 200 */
+    /**
+     * Assigns a range of file ids.
+     *
+     * @throws IOException if the status is not 200
+     */
     Range assign(InetSocketAddress master, int count) throws IOException, InterruptedException {
         return assign(master, count, "");
     }
 
-    /** The same with more parameters, each with a leading ampersand. */
+    /** Like {@link #assign(InetSocketAddress, int)}, but with extra query parameters, each with a leading ampersand. */
     Range assign(InetSocketAddress master, int count, String parameters) throws IOException, InterruptedException {
         URI uri = URI.create("http://" + hostPort(master) + "/dir/assign?count=" + count + parameters);
         HttpResponse<String> answer = http.send(
@@ -48,18 +52,22 @@ final class HttpFiles implements AutoCloseable {
                 FileId.parse(json.get("fid").asString()), json.get("count").asInt(), json.get("url").asString());
     }
 
-    /** Whether a master knows where a volume is. */
+    /** Returns whether a master can locate a volume. */
     boolean isKnown(InetSocketAddress master, int volume) throws IOException, InterruptedException {
         URI uri = URI.create("http://" + hostPort(master) + "/dir/lookup?volumeId=" + volume);
         return http.send(HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString()).statusCode() == 200;
     }
 
-    /** @throws IOException if the response is not 201 */
+    /**
+     * Stores a file by id.
+     *
+     * @throws IOException if the status is not 201
+     */
     void store(String url, FileId id, byte[] content) throws IOException, InterruptedException {
         store(url, id, "application/octet-stream", content);
     }
 
-    /** The same with a media type. */
+    /** Like {@link #store(String, FileId, byte[])}, but with a media type. */
     void store(String url, FileId id, String type, byte[] content) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + url + "/" + id))
                 .timeout(TIMEOUT)
@@ -72,12 +80,20 @@ final class HttpFiles implements AutoCloseable {
         }
     }
 
-    /** Stores a file by its path. @throws IOException if the response is not 201 */
+    /**
+     * Stores a file by path.
+     *
+     * @throws IOException if the status is not 201
+     */
     void put(InetSocketAddress filer, String path, byte[] content) throws IOException, InterruptedException {
         send(filer, path, HttpRequest.newBuilder().PUT(HttpRequest.BodyPublishers.ofByteArray(content)), 201);
     }
 
-    /** Deletes a file by its path. @throws IOException if the response is not 204 */
+    /**
+     * Deletes a file by path.
+     *
+     * @throws IOException if the status is not 204
+     */
     void delete(InetSocketAddress filer, String path) throws IOException, InterruptedException {
         send(filer, path, HttpRequest.newBuilder().DELETE(), 204);
     }

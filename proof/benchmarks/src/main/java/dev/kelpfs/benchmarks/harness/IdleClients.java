@@ -9,17 +9,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Clients that have each made one request and keep their connection open. For one thread. */
+/** Clients that have each sent one request and keep their connection open. Not thread-safe. */
 final class IdleClients implements AutoCloseable {
     private static final int MAX_ANSWER_BYTES = 64 << 10;
 
     private final List<SocketChannel> open = new ArrayList<>();
 
     /**
-     * Opens the connections one after another.
+     * Opens the connections sequentially.
      *
-     * @param target of a GET request
-     * @param bodyBytes length of the body of its response
+     * @param target target of the GET request
+     * @param bodyBytes length of the response body
      */
     static IdleClients open(InetSocketAddress server, int count, String target, int bodyBytes) throws IOException {
         IdleClients clients = new IdleClients();

@@ -22,8 +22,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Measures transfers of a file of 64 MiB. Downloads are compared with plain Netty servers that copy the bytes or use
- * {@code sendfile}; uploads with a local copy and an MD5 of the file. Everything is in the page cache.
+ * Measures transfers of a 64 MiB file. Downloads are compared with plain Netty servers that either copy the bytes or
+ * use {@code sendfile}; uploads are compared with a local copy plus an MD5 of the file. All data is in the page cache.
  */
 public final class LargeHarness {
     private static final int FILE_BYTES = 64 << 20;
@@ -50,7 +50,11 @@ public final class LargeHarness {
         this.options = options;
     }
 
-    /** @param args see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) throws Exception {
         LargeHarness harness;
         try {
@@ -109,7 +113,7 @@ public final class LargeHarness {
     }
 
     private static void copy(Path file, Path target) throws Exception {
-        // Deleted before, because an upload also creates a new file.
+        // Delete first, because an upload also creates a new file.
         Files.deleteIfExists(target);
         Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES);
         MessageDigest.getInstance("MD5").digest(Files.readAllBytes(target));

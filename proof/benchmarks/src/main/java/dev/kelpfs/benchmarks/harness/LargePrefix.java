@@ -24,20 +24,24 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * A bucket with very many empty objects under one prefix, beside a thousand other buckets; written into the store of a filer that does not
- * run yet.
+ * A bucket with a very large number of empty objects under one prefix, plus a thousand other buckets. Written directly
+ * to a filer's metadata store before the filer starts.
  */
 final class LargePrefix {
     static final String BUCKET = "many";
     static final String PREFIX = "photos/";
     private static final int THREADS = 4;
     private static final int OTHER_BUCKETS = 1000;
-    /** The bit for directories is that of Go, as SeaweedFS stores it. */
+    /** Uses Go's directory mode bit, as SeaweedFS does. */
     private static final int DIRECTORY_MODE = 1 << 31 | 0755;
 
     private LargePrefix() {}
 
-    /** @param store of the filer; made here */
+    /**
+     * Writes the entries.
+     *
+     * @param store path of the filer's store, which this method creates
+     */
     static void write(Path store, int count) throws IOException, InterruptedException {
         Files.createDirectories(store.getParent());
         InstantSource clock = InstantSource.system();

@@ -8,7 +8,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** An HTTP connection for large bodies that needs little processor time. For one thread. */
+/** An HTTP connection that transfers large bodies with low CPU overhead. Not thread-safe. */
 final class LargeTransfer implements AutoCloseable {
     private static final int WINDOW_BYTES = 1 << 20;
     private static final int HEAD_BYTES = 16 << 10;
@@ -22,7 +22,11 @@ final class LargeTransfer implements AutoCloseable {
         host = HttpFiles.hostPort(server);
     }
 
-    /** Downloads a body and discards it. @return its length */
+    /**
+     * Downloads a body and discards it.
+     *
+     * @return the body length
+     */
     long get(String path) throws IOException {
         write(ByteBuffer.wrap(head("GET", path, "")));
         long length = readHead("200");
@@ -37,17 +41,25 @@ final class LargeTransfer implements AutoCloseable {
         return seen;
     }
 
-    /** @param body the bytes between position and limit; the buffer is not changed */
+    /**
+     * Uploads a body.
+     *
+     * @param body the bytes between position and limit; the buffer is not modified
+     */
     void put(String path, ByteBuffer body) throws IOException {
         put(path, body, 1, "201");
     }
 
-    /** Sends the body several times, as one. */
+    /** Uploads the buffer repeated several times as a single body. */
     void put(String path, ByteBuffer body, int times) throws IOException {
         put(path, body, times, "201");
     }
 
-    /** The same. @param status that is expected */
+    /**
+     * Like {@link #put(String, ByteBuffer, int)}, but expects the given status.
+     *
+     * @param status the expected status code
+     */
     void put(String path, ByteBuffer body, int times, String status) throws IOException {
         write(ByteBuffer.wrap(head("PUT", path, "Content-Type: application/octet-stream\r\nContent-Length: "
                 + (long) times * body.remaining() + "\r\n")));
@@ -72,7 +84,11 @@ final class LargeTransfer implements AutoCloseable {
         return read;
     }
 
-    /** Reads the headers of a response; the start of the body may remain in the buffer. @return the length of the body */
+    /**
+     * Reads the response headers. The start of the body may remain in the buffer.
+     *
+     * @return the body length
+     */
     private long readHead(String status) throws IOException {
         window.clear();
         StringBuilder head = new StringBuilder();

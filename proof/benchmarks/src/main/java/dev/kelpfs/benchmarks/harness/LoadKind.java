@@ -1,12 +1,12 @@
 package dev.kelpfs.benchmarks.harness;
 
-/** The kinds of load, in the order of the table, with the required fraction of the ceiling's rate. */
+/** Workload types in table order, each with its required percentage of the ceiling's rate. */
 enum LoadKind {
     CEILING("ceiling: Netty, 1 KiB from memory", 0, 0),
     GET("GET 1 KiB, warm", 70, 80),
     RAW_POST("POST 1 KiB, raw", 55, 65),
     MULTIPART_POST("POST 1 KiB, multipart", 45, 55),
-    /** Text is stored compressed, and inflated for clients that do not take gzip, as the load generator. */
+    /** Text is stored compressed and is inflated for clients that do not accept gzip, such as the load generator. */
     TEXT_GET("GET 4 KiB of text, inflated", 0, 0),
     TEXT_POST("POST 4 KiB of text, raw", 0, 0),
     ASSIGN("dir/assign", 55, 55);

@@ -6,24 +6,24 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Measures the speed of the machine with a fixed computation on one core. The speed of virtual machines can change by a
- * factor of two within minutes, so results are comparable only if this time is similar. For one thread.
+ * Measures machine speed with a fixed single-core computation. A virtual machine's speed can vary by a factor of two
+ * within minutes, so results are comparable only if this time is similar. Not thread-safe.
  */
 public final class MachineSpeed {
     private static final int STEPS = 200_000_000;
 
     private final Ticker ticker;
     private final List<Long> millis = new ArrayList<>();
-    /** Stored, so that the compiler cannot remove the computation. */
+    /** Stored so that the compiler cannot eliminate the computation. */
     private long result = 1;
 
     public MachineSpeed(Ticker ticker) {
         this.ticker = ticker;
-        // Warms up the JIT compiler.
+        // Warm up the JIT compiler.
         compute();
     }
 
-    /** Runs the computation once, which takes some tenths of a second. */
+    /** Runs the computation once, which takes a few hundred milliseconds. */
     public void measure() {
         long startNanos = ticker.nanos();
         compute();
@@ -37,7 +37,7 @@ public final class MachineSpeed {
         result = state;
     }
 
-    /** The result as one line of text. */
+    /** Returns the result as one line of text. */
     public String render() {
         if (millis.isEmpty()) return "";
         long least = millis.stream().mapToLong(Long::longValue).min().getAsLong();

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** Measures a volume server with very many small files, beside one with a million. */
+/** Compares a volume server that holds a very large number of small files with one that holds a million. */
 public final class ManyFilesHarness {
     private static final int FEW_FILES = 1_000_000;
     private static final int TARGETS = 200_000;
@@ -34,7 +34,7 @@ public final class ManyFilesHarness {
     private static final int STEADY_PER_SECOND = 500;
     private static final Duration LOAD = Duration.ofSeconds(5);
     private static final Duration STEADY = Duration.ofSeconds(20);
-    /** A start and a stop may take this long, and a second more for each of so many files. */
+    /** Base timeout for a start or stop, extended by one second per {@link #MIN_FILES_PER_SECOND} files. */
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int FILES_PER_SECOND_AT_LEAST = 100_000;
 
@@ -47,7 +47,11 @@ public final class ManyFilesHarness {
         this.ticker = ticker;
     }
 
-    /** @param args see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) throws Exception {
         ManyFilesOptions options;
         try {
@@ -68,7 +72,7 @@ public final class ManyFilesHarness {
                 : new MarkdownTable("", text("%,d files", options.files()));
         rows.forEach((name, cells) -> {
             List<String> row = new ArrayList<>(List.of(name));
-            // What compares both is known only with the larger number.
+            // Rows that compare the two runs have a value only for the larger one.
             if (options.files() > FEW_FILES && cells.size() == 1) row.add("");
             row.addAll(cells);
             table.row(row.toArray(String[]::new));
@@ -77,7 +81,7 @@ public final class ManyFilesHarness {
                 + " cores\n\n" + table.render();
     }
 
-    /** @return the resident memory of a server with so many files */
+    /** Measures a server with the given number of files and returns its resident memory. */
     private long measure(long wanted, long fewer, long residentWithFewer) throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory(options.directory(), "kelp-bench-files-");
         try {
@@ -115,7 +119,7 @@ public final class ManyFilesHarness {
             new ManyFiles(Files.createDirectories(kept), files.files()).fill(ticker);
             Files.createFile(complete);
         }
-        // The server appends to none of them, and a vacuum writes new ones.
+        // Hard links are safe: the server never appends to these files, and a vacuum writes new ones.
         try (DirectoryStream<Path> all = Files.newDirectoryStream(kept, "*.{dat,idx,vif}")) {
             for (Path file : all) Files.createLink(files.directory().resolve(file.getFileName()), file);
         }
@@ -200,7 +204,7 @@ public final class ManyFilesHarness {
         row(name, "%,.0f/s", result.perSecond());
     }
 
-    /** Reads some files and compares what comes with what was stored. */
+    /** Reads a sample of files and verifies their content. */
     private void compare(ManyFilesServer server, ManyFiles files, SplittableRandom random) throws IOException {
         for (int i = 0; i < COMPARED_FILES; i++) {
             long number = random.nextLong(files.files());

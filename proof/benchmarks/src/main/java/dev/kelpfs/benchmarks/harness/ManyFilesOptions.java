@@ -4,19 +4,23 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The command line options of the measurement with very many files.
+ * Command-line options for the many-files benchmark.
  *
  * @param weed the launcher under test
- * @param files how many the larger server has
- * @param directory parent of the data directories, on the disk to be measured; a file takes 72 bytes
- * @param kept where the files are kept for the next run, on the same disk; empty to store them anew
+ * @param files number of files on the larger server
+ * @param directory parent of the data directories, on the disk under test; each file takes 72 bytes
+ * @param kept directory on the same disk in which files are cached for the next run; empty to regenerate them
  */
 record ManyFilesOptions(Path weed, long files, Path directory, Optional<Path> kept) {
     private static final long DEFAULT_FILES = 10_000_000;
     private static final long MIN_FILES = 1_000;
     private static final long MAX_FILES = 4_000_000_000L;
 
-    /** @throws IllegalArgumentException for anything unknown, with the reason and the usage */
+    /**
+     * Parses the command line.
+     *
+     * @throws IllegalArgumentException if an argument is invalid; the message gives the reason and usage
+     */
     static ManyFilesOptions parse(String... arguments) {
         Path weed = Path.of("./weed");
         long files = DEFAULT_FILES;

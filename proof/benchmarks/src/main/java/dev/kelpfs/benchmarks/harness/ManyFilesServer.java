@@ -26,12 +26,12 @@ import java.util.concurrent.Executors;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A master, and a volume server that is started again and again on the same files. Used by one thread. */
+/** A master, and a volume server that is repeatedly restarted on the same files. Not thread-safe. */
 final class ManyFilesServer implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
     private static final Duration PROBE_LIMIT = Duration.ofSeconds(5);
     private static final Duration PROBE_PAUSE = Duration.ofMillis(5);
-    /** A line of the JVM's log for each time that it stopped all threads. */
+    /** Matches the JVM log line for a safepoint pause. */
     private static final Pattern STOP = Pattern.compile("Safepoint \"(\\w+)\".* Total: +(\\d+) ns");
 
     private final Path weed;
@@ -46,10 +46,10 @@ final class ManyFilesServer implements AutoCloseable {
     private ManagedProcess volume;
 
     /**
-     * Starts both, but does not wait for them.
+     * Starts both servers without waiting for them.
      *
-     * @param directory for logs and the master's files
-     * @param limit of each start and stop
+     * @param directory holds logs and the master's files
+     * @param timeout timeout for each start and stop
      */
     ManyFilesServer(Path weed, Path directory, Path data, Duration limit, Ticker ticker) {
         this.weed = weed;
@@ -59,7 +59,7 @@ final class ManyFilesServer implements AutoCloseable {
         this.ticker = ticker;
         this.master = ManagedProcess.start(ProcessPlan.of("master", directory, List.of(weed.toString(), "master", "-ip=" + HOST,
                 "-port=" + masterPorts.http(), "-mdir=" + directory.resolve("mdir"),
-                // The measurement vacuums by itself.
+                // The benchmark triggers its own vacuum.
                 "-garbageThreshold=0.9")));
         this.volume = launch();
     }
@@ -76,7 +76,11 @@ final class ManyFilesServer implements AutoCloseable {
         return new InetSocketAddress(HOST, ports.http());
     }
 
-    /** Starts the volume server again, which must have ended. @return the time until it answers a read of each of these files with 200 */
+    /**
+     * Restarts the volume server, which must have exited.
+     *
+     * @return the time until a read of each target returns 200
+     */
     Duration start(List<String> targets) throws IOException, InterruptedException {
         long start = ticker.nanos();
         volume = launch();
@@ -84,7 +88,11 @@ final class ManyFilesServer implements AutoCloseable {
         return ticker.since(start);
     }
 
-    /** Waits until each of these files can be read. @param start when the server was started */
+    /**
+     * Waits until every target can be read.
+     *
+     * @param start ticker time at which the server was started
+     */
     void awaitReads(long start, List<String> targets) throws IOException, InterruptedException {
         for (String target : targets) {
             while (!canRead(target)) {
@@ -103,7 +111,11 @@ final class ManyFilesServer implements AutoCloseable {
         }
     }
 
-    /** @throws IOException for any answer but 200 */
+    /**
+     * Reads a file.
+     *
+     * @throws IOException if the status is not 200
+     */
     byte[] read(String target) throws IOException {
         HttpURLConnection connection =
                 (HttpURLConnection) URI.create("http://" + HOST + ":" + ports.http() + target).toURL().openConnection();
@@ -114,7 +126,7 @@ final class ManyFilesServer implements AutoCloseable {
         }
     }
 
-    /** The last lines that the volume server has written to its log. */
+    /** Returns the last lines of the volume server's log. */
     String logTail() {
         return volume.log().tail();
     }
@@ -124,7 +136,11 @@ final class ManyFilesServer implements AutoCloseable {
         volume.kill();
     }
 
-    /** Stops the volume server in order. @return the time until it has ended */
+    /**
+     * Stops the volume server gracefully.
+     *
+     * @return the time until it exited
+     */
     Duration stop() throws InterruptedException {
         long start = ticker.nanos();
         volume.stop(limit);
@@ -139,7 +155,7 @@ final class ManyFilesServer implements AutoCloseable {
         return volume.status().processorTime();
     }
 
-    /** The longest time for which the JVM of the volume server stopped all its threads, over all its starts so far. */
+    /** Returns the volume server's longest JVM safepoint pause across all starts so far. */
     Duration longestStop() throws IOException {
         long longest = 0;
         for (Path log : stops) {
@@ -151,7 +167,7 @@ final class ManyFilesServer implements AutoCloseable {
         return Duration.ofNanos(longest);
     }
 
-    /** The times of the two steps of a vacuum. */
+    /** Durations of the two vacuum phases. */
     record VacuumTimes(Duration compaction, Duration commit) {}
 
     VacuumTimes vacuum(int volumeId) {

@@ -27,7 +27,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Measures a directory with very many names at the interface of the store, with events, in a process of its own. */
+/**
+ * Benchmarks a directory with a very large number of entries directly against the metadata store, with change events
+ * enabled, in a separate process.
+ */
 final class ManyNames {
     private static final EntryPath DIRECTORY = EntryPath.parse("/many");
     private static final int THREADS = 8;
@@ -37,7 +40,7 @@ final class ManyNames {
     private static final double MOST_TIMES = 1.5;
     private static final int MOST_MEGABYTES = 250;
     private static final double MEGABYTE = 1e6;
-    /** Odd, so that multiples of it visit every number below a power of two once, in a mixed order. */
+    /** Odd, so that its multiples modulo a power of two form a scrambled permutation. */
     private static final long STEP = 0x9E3779B1L;
 
     private final Namespace names;
@@ -50,7 +53,7 @@ final class ManyNames {
         this.count = count;
     }
 
-    /** Runs the measurement in a new process with the flags of a server. */
+    /** Runs the benchmark in a new process with a server's JVM flags. */
     static void measure(Path directory, int count, MarkdownTable table) throws IOException, InterruptedException {
         System.out.println("entries: writing " + count);
         List<String> command = new ArrayList<>();
@@ -78,9 +81,10 @@ final class ManyNames {
     }
 
     /**
-     * Prints names per second, microseconds for the first and for the last page, and the growth of the process in megabytes.
+     * Prints entries per second, the latency of the first and last page in microseconds, and memory growth in
+     * megabytes.
      *
-     * @param args directory and number of names
+     * @param args directory and number of entries
      */
     public static void main(String[] args) throws Exception {
         InstantSource clock = InstantSource.system();
@@ -93,7 +97,7 @@ final class ManyNames {
     }
 
     private void run() throws Exception {
-        // What the process needs for any number of names is there after the first ones.
+        // The first entries warm up the process, so that its fixed overhead is not counted.
         int begun = Math.min(100_000, count / 10);
         write(0, begun);
         long before = resident();
@@ -142,19 +146,19 @@ final class ManyNames {
                 .build();
     }
 
-    /** The name after which this many are left. */
+    /** Returns the name that is followed by exactly this many entries. */
     private String lastBut(int left) {
         List<String> sorted = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             String name = name(i);
-            // All names are spread evenly, so the last ones begin with f.
+            // Names are evenly distributed, so the last ones start with f.
             if (name.startsWith(count > 1_000_000 ? "fff" : "f")) sorted.add(name);
         }
         sorted.sort(null);
         return sorted.get(sorted.size() - 1 - left);
     }
 
-    /** @return microseconds for a page */
+    /** Lists one page and returns the elapsed microseconds. */
     private double page(NameRange range) throws IOException {
         int[] seen = new int[1];
         long start = ticker.nanos();

@@ -3,22 +3,26 @@ package dev.kelpfs.benchmarks.harness;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A table in Markdown whose columns line up in a terminal too. Not thread-safe. */
+/** A Markdown table whose columns also line up in a terminal. Not thread-safe. */
 public final class MarkdownTable {
     private final List<List<String>> rows = new ArrayList<>();
 
-    /** @param heads one for each column */
+    /**
+     * Creates a table.
+     *
+     * @param headers one header per column
+     */
     public MarkdownTable(String... heads) {
         rows.add(List.of(heads));
     }
 
-    /** Adds a row; a cell for each column. */
+    /** Adds a row with one cell per column. */
     public void row(String... cells) {
         if (cells.length != rows.getFirst().size()) throw new IllegalArgumentException("expected one cell per column");
         rows.add(List.of(cells));
     }
 
-    /** The whole table. */
+    /** Renders the table. */
     public String render() {
         int columns = rows.getFirst().size();
         int[] widths = new int[columns];

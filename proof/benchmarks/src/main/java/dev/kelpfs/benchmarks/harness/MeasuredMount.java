@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** {@code weed mount} in a directory of the measurement. However it ends, the directory can be deleted afterwards. */
+/**
+ * Runs {@code weed mount} in a benchmark directory. The directory can be deleted afterwards, however the process exits.
+ */
 final class MeasuredMount implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -49,14 +51,17 @@ final class MeasuredMount implements AutoCloseable {
         return process;
     }
 
-    /** Ends it as an operator does. */
+    /** Stops the mount gracefully, as an operator would. */
     void stop() throws InterruptedException {
         guard.release(process);
         int code = process.stop(LIMIT);
         if (code != 0) throw new IllegalStateException("the mount exited with code " + code);
     }
 
-    /** Another process takes the place of one that has died by itself, and would wait for the filer. */
+    /**
+     * Kills the mount and force-unmounts it. A crashed mount process is replaced by a new one, which would wait for the
+     * filer.
+     */
     @Override
     public void close() {
         guard.release(process);

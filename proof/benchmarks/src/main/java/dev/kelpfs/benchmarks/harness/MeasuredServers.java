@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The measured processes: ceiling, master and volume server, with default memory limits and enough space for all volumes of one
- * collection.
+ * The processes under test: ceiling, master and volume server, with default memory limits and enough slots for all
+ * volumes of one collection.
  */
 final class MeasuredServers implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
@@ -33,7 +33,7 @@ final class MeasuredServers implements AutoCloseable {
     private final Process master;
     private final Process volume;
 
-    /** A process and the address of its HTTP. */
+    /** A process and its HTTP address. */
     @SuppressWarnings("AvoidCommonTypeNames") // java.lang.Process is not used here.
     record Process(ManagedProcess process, InetSocketAddress address) {}
 
@@ -51,7 +51,7 @@ final class MeasuredServers implements AutoCloseable {
         }
     }
 
-    /** Starts all three and waits until a file id can be assigned. */
+    /** Starts all three processes and waits until a file id can be assigned. */
     static MeasuredServers start(HttpFiles http, Path weed, TestDirectory directory) throws InterruptedException {
         return new MeasuredServers(http, weed, directory);
     }
@@ -83,7 +83,7 @@ final class MeasuredServers implements AutoCloseable {
         InetSocketAddress address = reserve();
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // The same garbage collector as in the volume server.
+        // Use the same garbage collector as the volume server.
         command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
                 "-XX:+UseParallelGC", "-Xmx256m", "-cp", System.getProperty("java.class.path"),
                 CeilingServer.class.getName(), HOST, Integer.toString(address.getPort())));

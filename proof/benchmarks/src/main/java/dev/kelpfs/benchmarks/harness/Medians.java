@@ -7,7 +7,7 @@ import java.util.function.ToDoubleFunction;
 public final class Medians {
     private Medians() {}
 
-    /** The median of one value of all measurements; there must be at least one. */
+    /** Returns the median of one metric across measurements. The list must not be empty. */
     public static <T> double of(List<T> measured, ToDoubleFunction<T> figure) {
         if (measured.isEmpty()) throw new IllegalArgumentException("cannot compute the median of an empty list");
         double[] sorted = measured.stream().mapToDouble(figure).sorted().toArray();

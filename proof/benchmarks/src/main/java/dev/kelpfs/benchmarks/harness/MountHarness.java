@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Measures programs on a mounted filer against the filer's HTTP and the local disk. */
+/** Benchmarks applications on a mounted filer against the filer's HTTP API and the local disk. */
 public final class MountHarness {
     private static final String HOST = "127.0.0.1";
     private static final int SMALL_FILES = 20_000;
@@ -33,7 +33,11 @@ public final class MountHarness {
         this.times = new ComparedTimes(guard::goesOn);
     }
 
-    /** @param args see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) throws Exception {
         MountOptions options;
         try {

@@ -6,11 +6,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The command line options of {@link MountHarness}.
+ * Command-line options for {@link MountHarness}.
  *
- * @param parts what is measured: some of {@link #ALL}
- * @param mebibytes size of the large file, in steps of 64
- * @param names number of names that a mount has seen when its memory is measured
+ * @param parts benchmarks to run: a subset of {@link #ALL}
+ * @param mebibytes size of the large file, a multiple of 64
+ * @param names number of entries that a mount has looked up when its memory is measured
  */
 record MountOptions(RoundsOptions common, Set<String> parts, int mebibytes, int names) {
     static final String TREE = "tree";
@@ -22,7 +22,11 @@ record MountOptions(RoundsOptions common, Set<String> parts, int mebibytes, int 
     private static final int STEP = 64;
     private static final String USAGE = "usage: bench mount [-only=tree,small,large,names] [-mib=1024] [-names=1000000] [-rounds=1 to 99]";
 
-    /** @throws IllegalArgumentException for anything unknown, with the reason */
+    /**
+     * Parses the command line.
+     *
+     * @throws IllegalArgumentException if an argument is invalid; the message gives the reason
+     */
     static MountOptions parse(String... arguments) {
         Set<String> parts = ALL;
         int mebibytes = 1024;

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Reads files of a bucket where it is mounted and nobody has read them, and from the bucket itself. */
+/** Compares uncached reads through a remote mount with direct reads from the mounted bucket. */
 final class MountedBucketReads {
     private static final int BYTES = 100 << 20;
     private static final Duration SHELL_LIMIT = Duration.ofMinutes(1);
@@ -24,7 +24,11 @@ final class MountedBucketReads {
     private final Ticker ticker;
     private final ByteBuffer content = ByteBuffer.allocateDirect(BYTES);
 
-    /** @param near mounts a bucket of the other */
+    /**
+     * Creates the benchmark.
+     *
+     * @param local the cluster that mounts a bucket of the remote one
+     */
     MountedBucketReads(Path weed, TestDirectory directory, S3Servers near, S3Servers far, Ticker ticker) {
         this.weed = weed;
         this.directory = directory;
@@ -33,10 +37,14 @@ final class MountedBucketReads {
         this.ticker = ticker;
     }
 
-    /** In seconds. */
+    /** Read times in seconds. */
     record Times(double plain, double mounted) {}
 
-    /** @param round 0 for the first, which mounts the bucket */
+    /**
+     * Runs one round.
+     *
+     * @param round the round number; round 0 mounts the bucket
+     */
     Times measure(int round) throws IOException, InterruptedException {
         String file = "/file" + round;
         try (LargeTransfer bucket = new LargeTransfer(far.filer())) {

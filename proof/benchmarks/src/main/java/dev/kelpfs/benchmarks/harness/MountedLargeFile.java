@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Writes and reads a large file on a mount, over WebDAV and over SFTP, against the filer's HTTP. */
+/** Compares writing and reading a large file through a mount, WebDAV and SFTP with the filer's HTTP API. */
 final class MountedLargeFile {
     private static final int PIECE_BYTES = 64 << 20;
     private static final int BUFFER_BYTES = 1 << 20;
@@ -24,8 +24,10 @@ final class MountedLargeFile {
     private final ByteBuffer piece = ByteBuffer.allocateDirect(PIECE_BYTES);
 
     /**
-     * @param directory has two mounts, {@code writer} and {@code reader}
-     * @param mebibytes size of the file; a multiple of 64
+     * Creates the benchmark.
+     *
+     * @param directory contains two mounts, {@code writer} and {@code reader}
+     * @param mebibytes the file size, a multiple of 64
      */
     MountedLargeFile(ComparedTimes times, Path directory, int mebibytes) {
         this.pieces = (int) (((long) mebibytes << 20) / PIECE_BYTES);
@@ -36,7 +38,11 @@ final class MountedLargeFile {
         piece.flip();
     }
 
-    /** @param sftp a command that runs what it reads, in the shell */
+    /**
+     * Runs all rounds.
+     *
+     * @param sftp a shell command that executes SFTP commands from standard input
+     */
     void measure(InetSocketAddress filer, InetSocketAddress webdav, String sftp, int rounds) throws IOException, InterruptedException {
         Doors up = new Doors();
         Doors down = new Doors();
@@ -45,7 +51,7 @@ final class MountedLargeFile {
             System.out.println("large file: round " + (round + 1) + " of " + rounds);
             transfer(filer, "/large" + round, up.http, down.http);
             up.mount.add(times.time(() -> write(directory.resolve("writer/written"))));
-            // Another mount, so that the kernel does not have the content.
+            // Read through a different mount to bypass the kernel's cache.
             down.mount.add(times.time(() -> read(directory.resolve("reader/written"))));
             Files.delete(directory.resolve("writer/written"));
             transfer(webdav, "/dav" + round, up.webdav, down.webdav);
@@ -56,7 +62,10 @@ final class MountedLargeFile {
         down.report(pieces * (PIECE_BYTES >> 20) + " MiB by GET", "read ");
     }
 
-    /** By a connection of its own, because the server ends one that is idle while the others are measured. */
+    /**
+     * Uploads and downloads over a new connection, because the server closes one that sits idle while other protocols
+     * are measured.
+     */
     private void transfer(InetSocketAddress server, String path, List<Double> up, List<Double> down)
             throws IOException, InterruptedException {
         try (LargeTransfer http = new LargeTransfer(server)) {
@@ -80,7 +89,7 @@ final class MountedLargeFile {
         }
     }
 
-    /** Seconds of one direction. */
+    /** Transfer times in one direction, in seconds, by protocol. */
     private final class Doors {
         final List<Double> http = new ArrayList<>();
         final List<Double> mount = new ArrayList<>();

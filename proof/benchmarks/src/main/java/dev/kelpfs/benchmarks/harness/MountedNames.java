@@ -16,7 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** The memory of a mount that has seen many names. */
+/** Measures the memory use of a mount that has looked up many entries. */
 final class MountedNames {
     private static final int IN_DIRECTORY = 1000;
     private static final int CONNECTIONS = 64;
@@ -25,7 +25,11 @@ final class MountedNames {
 
     private MountedNames() {}
 
-    /** @param made called for each thousand */
+    /**
+     * Creates the entries.
+     *
+     * @param progress called once per thousand entries
+     */
     static void make(InetSocketAddress filer, int names, Runnable made) throws IOException, InterruptedException {
         System.out.println("entries: creating " + names);
         ServerAddress address = ServerAddress.parse(HttpFiles.hostPort(filer));
@@ -50,7 +54,11 @@ final class MountedNames {
         }
     }
 
-    /** @param mount has seen nothing yet */
+    /**
+     * Runs the measurement.
+     *
+     * @param mount a fresh mount that has not looked up anything yet
+     */
     static void measure(MeasuredMount mount, int names, ComparedTimes times) throws IOException, InterruptedException {
         long before = mount.process().status().residentBytes();
         System.out.printf("entries: scanned in %.0f s%n", times.run(mount.path(), "test $(du -a names | wc -l) -gt " + names));

@@ -12,21 +12,27 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Has {@code git status} and {@code du} look at a tree of 50,000 files on a mount and on the local disk. */
+/** Runs {@code git status} and {@code du} on a tree of 50,000 files, on a mount and on the local disk. */
 final class MountedTree {
     private static final int FILES = 50_000;
     private static final int IN_DIRECTORY = 100;
     private static final int FILE_BYTES = 1024;
     private static final int CONNECTIONS = 16;
     private static final double AT_MOST = 3;
-    /** Sizes and times are compared. Inodes differ from those of the tree that the index was made of. */
+    /**
+     * Compares only sizes and timestamps, because inodes differ from those of the tree from which the index was built.
+     */
     private static final String GIT =
             "git --no-optional-locks -c core.checkStat=minimal -c core.trustctime=false --git-dir=tree.git --work-tree=";
 
     private final ComparedTimes times;
     private final Path directory;
 
-    /** @param directory has the mount as {@code writer} */
+    /**
+     * Creates the benchmark.
+     *
+     * @param directory contains the mount as {@code writer}
+     */
     MountedTree(ComparedTimes times, Path directory) {
         this.times = times;
         this.directory = directory;
@@ -37,7 +43,7 @@ final class MountedTree {
         byte[] content = new byte[FILE_BYTES];
         new SplittableRandom(3).nextBytes(content);
         store(http, filer, content);
-        // Lists come with the times of all their files.
+        // Directory listings also fetch the timestamps of all files.
         times.run(directory, "du -s writer/tree");
         for (int i = 0; i < FILES; i++) {
             Path local = directory.resolve("tree/" + name(i));

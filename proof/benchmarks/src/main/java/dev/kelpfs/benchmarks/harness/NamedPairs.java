@@ -14,11 +14,14 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 
-/** Small files with names, by path and over S3: two checkouts, each with everything in one process, take turns. */
+/**
+ * A/B benchmark of small files by path and over S3. Alternates between two checkouts, each running all servers in one
+ * process.
+ */
 final class NamedPairs {
     private static final int FILE_BYTES = 4 << 10;
     private static final int FILES_TO_READ = 3_000;
-    /** More than can be stored in a second. */
+    /** Exceeds the number of files that can be stored per second. */
     private static final int FRESH_PER_SECOND = 20_000;
     private static final int WARM_UPS = 4;
     private static final Duration WARM_UP = Duration.ofSeconds(8);
@@ -34,7 +37,7 @@ final class NamedPairs {
         this.content = seed.bytes(FILE_BYTES);
     }
 
-    /** The processes of one checkout, and what is asked of them. */
+    /** One checkout's processes and workloads. */
     private final class Side implements AutoCloseable {
         private final S3Servers servers;
         private final S3Requests objects;

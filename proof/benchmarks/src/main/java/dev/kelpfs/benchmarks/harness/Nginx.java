@@ -24,7 +24,11 @@ final class Nginx implements AutoCloseable {
     private final ManagedProcess process;
     private final Path files;
 
-    /** @param program as {@link #find()} found it */
+    /**
+     * Starts nginx.
+     *
+     * @param executable the path returned by {@link #find()}
+     */
     Nginx(Path program, TestDirectory directory) throws IOException, InterruptedException {
         files = Files.createDirectories(directory.resolve("nginx-files"));
         Path scratch = Files.createDirectories(directory.resolve("nginx-scratch"));
@@ -35,14 +39,14 @@ final class Nginx implements AutoCloseable {
         process.awaitUntil("nginx is listening", START_LIMIT, this::canConnect);
     }
 
-    /** nginx, if it is installed. */
+    /** Returns the nginx executable, if it is installed. */
     static Optional<Path> find() {
         String path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
         return Stream.of(path.split(File.pathSeparator)).map(place -> Path.of(place, "nginx")).filter(Files::isExecutable).findFirst();
     }
 
     private String settings(Path scratch) {
-        // Otherwise its workers would run as a user without access to the directory.
+        // Without this, the workers would run as a user with no access to the directory.
         String user = System.getProperty("user.name").equals("root") ? "user root;\n" : "";
         return user + """
                 daemon off;
@@ -80,7 +84,7 @@ final class Nginx implements AutoCloseable {
         return new InetSocketAddress(HOST, ports.http());
     }
 
-    /** The directory of its files. */
+    /** Returns the document root. */
     Path files() {
         return files;
     }

@@ -22,7 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 
-/** Compares a volume server with nginx and plain files, 256 in each directory, under the same load of 1 KiB files. */
+/** Compares a volume server with nginx serving plain files, 256 per directory, under the same load of 1 KiB files. */
 public final class NginxHarness {
     private static final int FILES = 20_000;
     private static final int FILE_BYTES = 1024;
@@ -40,7 +40,11 @@ public final class NginxHarness {
         this.options = options;
     }
 
-    /** @param args see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) throws Exception {
         NginxHarness harness;
         try {
@@ -102,7 +106,9 @@ public final class NginxHarness {
         if (round > 0) samples.computeIfAbsent(name, _ -> new ArrayList<>()).add(sample);
     }
 
-    /** Writes new names, 256 in each directory; neighbouring names are in different directories. */
+    /**
+     * Writes a list of new paths, 256 per directory, shuffled so that consecutive paths are in different directories.
+     */
     private void writeNames(Path file, int count) throws IOException {
         List<String> names = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {

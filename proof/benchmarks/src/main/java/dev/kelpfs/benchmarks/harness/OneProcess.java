@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** {@code weed server -filer}: a master, a volume server and a filer in one process, with default flags. */
+/** Runs {@code weed server -filer}: a master, a volume server and a filer in one process, with default flags. */
 final class OneProcess implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
@@ -28,7 +28,11 @@ final class OneProcess implements AutoCloseable {
                 .withArguments(more));
     }
 
-    /** Starts it and waits until a file can be stored by its path. @param more flags */
+    /**
+     * Starts the server and waits until a file can be stored by path.
+     *
+     * @param extraFlags additional command-line flags
+     */
     static OneProcess start(HttpFiles http, Path weed, TestDirectory directory, String... more) throws InterruptedException {
         OneProcess started = new OneProcess(weed, directory, more);
         boolean complete = false;
@@ -68,7 +72,7 @@ final class OneProcess implements AutoCloseable {
         return process;
     }
 
-    /** User and system time so far. */
+    /** Returns the user and system CPU time used so far. */
     Duration processorTime() throws IOException {
         return process.status().processorTime();
     }

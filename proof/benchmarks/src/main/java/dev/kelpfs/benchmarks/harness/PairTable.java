@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Measurements of two checkouts in pairs, and the table of them. Ratios are taken pair by pair. Not thread-safe. */
+/** Paired measurements of two checkouts, and their results table. Ratios are computed per pair. Not thread-safe. */
 final class PairTable {
-    /** One kind of load on both, one after the other. */
+    /** One workload, run on both checkouts back to back. */
     private record Pair(Sample here, Sample there) {
         double rateRatio() {
             return here.perSecond() / there.perSecond();
@@ -24,7 +24,7 @@ final class PairTable {
         }
     }
 
-    /** Runs a load on one of the two. */
+    /** Runs a workload on one checkout. */
     @FunctionalInterface
     interface Run {
         Sample run() throws IOException, InterruptedException;
@@ -33,9 +33,9 @@ final class PairTable {
     private final Map<String, List<Pair>> pairs = new LinkedHashMap<>();
 
     /**
-     * Runs a load on both. Who comes first changes from round to round.
+     * Runs a workload on both checkouts, alternating the order each round.
      *
-     * @param round 0 to warm up, which does not count
+     * @param round 0 for the warm-up, which is discarded
      */
     void measure(String title, int round, Run here, Run there) throws IOException, InterruptedException {
         boolean isHereFirst = round % 2 == 0;
@@ -45,7 +45,7 @@ final class PairTable {
         if (round > 0) all.add(isHereFirst ? new Pair(first, second) : new Pair(second, first));
     }
 
-    /** The number of requests that failed. */
+    /** Returns the number of failed requests. */
     long failures() {
         return pairs.values().stream().flatMap(List::stream).mapToLong(Pair::failures).sum();
     }

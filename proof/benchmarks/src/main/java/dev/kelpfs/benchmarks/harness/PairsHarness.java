@@ -12,18 +12,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Compares this checkout with another one. The servers of both run at the same time, but only one of them is under load at any moment:
- * they take turns for each kind of load, and who comes first changes from round to round. The ratios are taken pair by pair, so that a
- * machine that gets slower or faster in the middle does not spoil them.
+ * A/B benchmark of this checkout against another. Both sets of servers run at the same time, but only one is under load
+ * at any moment: they take turns for each workload, and the order alternates each round. Ratios are computed per pair,
+ * so that drift in machine speed does not skew them.
  */
 public final class PairsHarness {
     private static final int FILE_BYTES = 1024;
-    /** Long enough for the compiler of the JVM to have come to rest; shorter runs compare start-up. */
+    /** Long enough for JIT compilation to settle; shorter runs would compare startup behavior. */
     private static final Duration WARM_UP = Duration.ofSeconds(20);
 
     private PairsHarness() {}
 
-    /** @param args {@code names} for files with names, and options; see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args {@code names} to benchmark the filer, followed by options; see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) throws Exception {
         Seed seed = Seed.announced("bench");
         HarnessOptions options;
@@ -44,7 +48,7 @@ public final class PairsHarness {
         System.exit(table.failures() == 0 ? 0 : 1);
     }
 
-    /** The ceiling is the same program on both sides, and shows the noise. */
+    /** Runs the by-id workloads. The ceiling server is identical on both sides, so it shows the noise level. */
     private static PairTable measure(HarnessOptions options, byte[] content) throws IOException, InterruptedException {
         PairTable table = new PairTable();
         try (HttpFiles http = new HttpFiles(); TestDirectory here = TestDirectory.create("here");

@@ -15,8 +15,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Signs request targets for one S3 server, so that a load generator can send them without knowing S3. They are valid for a day.
- * Not thread-safe.
+ * Presigns request targets for one S3 server, so that a generic load generator can send them. They are valid for one
+ * day. Not thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Signatures.
  */
@@ -57,12 +57,20 @@ final class PresignedUrls {
         return mac;
     }
 
-    /** The signed target of a request without parameters. @param path of letters, digits and slashes only */
+    /**
+     * Returns the signed target of a request without parameters.
+     *
+     * @param path may contain only letters, digits and slashes
+     */
     String target(String method, String path) {
         return target(method, path, Map.of());
     }
 
-    /** The signed target of a request. @param parameters names and values, not encoded */
+    /**
+     * Returns the signed target of a request.
+     *
+     * @param parameters unencoded names and values
+     */
     String target(String method, String path, Map<String, String> parameters) {
         Map<String, String> sorted = new TreeMap<>(common);
         sorted.putAll(parameters);

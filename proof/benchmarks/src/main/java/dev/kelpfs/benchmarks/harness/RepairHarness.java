@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 
-/** Measures what repair depends on: the copy of a volume. */
+/** Measures volume copy speed, which determines repair time. */
 public final class RepairHarness {
     private static final double COPY_AT_LEAST = 0.7;
 
@@ -14,7 +14,11 @@ public final class RepairHarness {
 
     private RepairHarness() {}
 
-    /** @param args see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) throws IOException, InterruptedException {
         RoundsOptions options;
         try {

@@ -8,20 +8,20 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * All measurements, and the table with the results.
+ * All measurements and their results table.
  *
- * @param title one line: versions, machine, load
- * @param samples by kind, one for each round
- * @param starts one for each round
+ * @param title one line describing versions, machine and load
+ * @param samples samples by workload, one per round
+ * @param starts startup times, one per round
  * @param memory resident memory of the processes
  */
 record Report(String title, Map<LoadKind, List<Sample>> samples, List<Duration> starts, Memory memory) {
     private static final double STRICT_MEGABYTE = 1e6;
 
-    /** Resident bytes of the servers after the start, and their maximum under load. */
+    /** Resident bytes of the servers after startup, and their peak under load. */
     record Memory(long volumeIdle, long volumePeak, long masterIdle, long masterPeak, long versionPeak) {}
 
-    /** Number of failed requests in all rounds. */
+    /** Returns the number of failed requests across all rounds. */
     long failures() {
         return samples.values().stream().flatMap(List::stream).mapToLong(sample -> sample.load().failures()).sum();
     }

@@ -3,14 +3,18 @@ package dev.kelpfs.benchmarks.harness;
 import java.nio.file.Path;
 
 /**
- * The command line options of measurements that have only a number of rounds.
+ * Command-line options for benchmarks that take only a round count.
  *
  * @param weed the launcher under test
  */
 public record RoundsOptions(Path weed, int rounds) {
     private static final int DEFAULT_ROUNDS = 5;
 
-    /** @throws IllegalArgumentException for anything unknown, with the reason and the usage */
+    /**
+     * Parses the command line.
+     *
+     * @throws IllegalArgumentException if an argument is invalid; the message gives the reason and usage
+     */
     public static RoundsOptions parse(String name, String... arguments) {
         Path weed = Path.of("./weed");
         int rounds = DEFAULT_ROUNDS;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The results of {@link S3Harness}, and the tables with what is asked for. Not thread-safe. */
+/** Results of {@link S3Harness}, rendered as tables alongside their targets. Not thread-safe. */
 final class S3Figures {
     private static final double MIN_GET_SHARE = 0.5;
     private static final double MIN_PUT_SHARE = 0.4;
@@ -29,7 +29,7 @@ final class S3Figures {
         this.scale = scale;
     }
 
-    /** The loads with small objects. */
+    /** Small-object workloads. */
     enum Load {
         GET_BY_ID("GET by file id"),
         GET("GET, S3"),
@@ -46,7 +46,7 @@ final class S3Figures {
         }
     }
 
-    /** The transfers over one connection. */
+    /** Single-connection transfers. */
     enum Transfer {
         PUT_BY_ID("PUT of 64 MiB by file id"),
         PUT("PUT of the large object, S3"),
@@ -64,7 +64,11 @@ final class S3Figures {
         samples.computeIfAbsent(kind, _ -> new ArrayList<>()).add(sample);
     }
 
-    /** @param rate in MiB a second */
+    /**
+     * Records a transfer rate.
+     *
+     * @param rate in MiB per second
+     */
     void add(Transfer kind, double rate) {
         rates.computeIfAbsent(kind, _ -> new ArrayList<>()).add(rate);
     }
@@ -73,13 +77,17 @@ final class S3Figures {
         listingSeconds.add(time.toNanos() / 1e9);
     }
 
-    /** @param bytes by which the resident memory of the server grew */
+    /**
+     * Records the idle-client result.
+     *
+     * @param bytes growth of the server's resident memory
+     */
     void setIdleClients(int count, long bytes) {
         idleClients = count;
         idleBytes = bytes;
     }
 
-    /** The number of failed requests. */
+    /** Returns the number of failed requests. */
     long failures() {
         return samples.values().stream().flatMap(List::stream).mapToLong(sample -> sample.load().failures()).sum();
     }
@@ -102,7 +110,7 @@ final class S3Figures {
     private String large() {
         MarkdownTable table = new MarkdownTable("", "median", "target", "");
         rates.forEach((kind, all) -> table.row(kind.title, text("%,.0f MiB/s", rate(kind)), "", ""));
-        // A file by id needs both requests, so their times add up.
+        // Storing a file by id takes both requests, so their times add up.
         double storedById = 1 / (1 / perSecond(Load.ASSIGN) + 1 / perSecond(Load.POST_BY_ID));
         share(table, "4 KiB GET vs. GET by file id", perSecond(Load.GET) / perSecond(Load.GET_BY_ID), MIN_GET_SHARE);
         share(table, "4 KiB PUT vs. one assign and one POST", perSecond(Load.PUT) / storedById, MIN_PUT_SHARE);

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Measures the S3 gateway of {@code weed server -s3}: small objects against files by id in the same process and against MinIO,
- * a large object against a large file by id, a long listing, and the memory of idle clients.
+ * Benchmarks the S3 gateway of {@code weed server -s3}: small objects versus files by id in the same process and versus
+ * MinIO, a large object versus a large file by id, a long listing, and the memory used by idle clients.
  */
 public final class S3Harness {
     private static final int FILE_BYTES = 4 << 10;
@@ -47,7 +47,11 @@ public final class S3Harness {
         this.figures = new S3Figures(scale);
     }
 
-    /** @param args {@code short}, and options; see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args an optional {@code short}, followed by options; see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) throws Exception {
         S3Harness harness;
         try {
@@ -136,7 +140,7 @@ public final class S3Harness {
         if (counts) figures.add(kind, sample);
     }
 
-    /** Transfers 1 GiB through the gateway in turns with 64 MiB by file id, each over one connection. */
+    /** Alternates between transferring 1 GiB through the gateway and 64 MiB by file id, each over one connection. */
     private void largeObject(HttpFiles http, S3Servers servers, S3Requests kelp) throws IOException, InterruptedException {
         System.out.println("large objects");
         ByteBuffer piece = ByteBuffer.allocateDirect(PIECE_BYTES).put(seed.bytes(PIECE_BYTES)).flip();

@@ -25,7 +25,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.random.RandomGenerator;
 
-/** Presigned requests to one S3 server: lists of them for the load generator, and single ones that are sent here. For one thread. */
+/**
+ * Presigned requests for one S3 server. Writes target lists for the load generator, and sends individual requests
+ * directly. Not thread-safe.
+ */
 final class S3Requests implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int STORING_THREADS = 32;
@@ -47,17 +50,24 @@ final class S3Requests implements AutoCloseable {
         return server;
     }
 
-    /** The signed target of one object. */
+    /** Returns the signed target for one object. */
     String target(String method, String path) {
         return urls.target(method, path);
     }
 
-    /** @throws IOException if the response is not 200 */
+    /**
+     * Creates a bucket.
+     *
+     * @throws IOException if the status is not 200
+     */
     void createBucket(String bucket) throws IOException, InterruptedException {
         send("PUT", urls.target("PUT", "/" + bucket), new byte[0]);
     }
 
-    /** Names for new objects of a bucket, a thousand in each folder, in an order that changes the folder with each request. */
+    /**
+     * Returns new object names in a bucket, a thousand per folder, shuffled so that consecutive requests go to
+     * different folders.
+     */
     List<String> newNames(String bucket, int count) {
         List<String> names = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -68,14 +78,14 @@ final class S3Requests implements AutoCloseable {
         return names;
     }
 
-    /** Writes the signed targets of requests, one in each line. */
+    /** Writes signed request targets, one per line. */
     void write(Path file, String method, List<String> names) throws IOException {
         try (BufferedWriter out = Files.newBufferedWriter(file, StandardCharsets.US_ASCII)) {
             for (String name : names) out.append(urls.target(method, name)).append('\n');
         }
     }
 
-    /** Stores objects with the same content. */
+    /** Stores objects with identical content. */
     void store(List<String> names, byte[] content) throws IOException, InterruptedException {
         List<String> targets = names.stream().map(name -> urls.target("PUT", name)).toList();
         try (ExecutorService threads = Executors.newFixedThreadPool(STORING_THREADS)) {
@@ -95,7 +105,11 @@ final class S3Requests implements AutoCloseable {
         }
     }
 
-    /** Lists a whole bucket with the requests of {@code aws s3 ls --recursive}. @return the number of keys */
+    /**
+     * Lists a whole bucket with the same requests as {@code aws s3 ls --recursive}.
+     *
+     * @return the number of keys
+     */
     int list(String bucket) throws IOException, InterruptedException {
         Map<String, String> parameters = new HashMap<>(Map.of("list-type", "2", "prefix", "", "encoding-type", "url"));
         int keys = 0;

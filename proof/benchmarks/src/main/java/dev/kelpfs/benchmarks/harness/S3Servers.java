@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The measured processes: {@code weed server -s3} with everything in one process, and MinIO beside it if there is one. */
+/** The processes under test: an all-in-one {@code weed server -s3}, plus MinIO if it is available. */
 final class S3Servers implements AutoCloseable {
     static final String ACCESS_KEY = "benchmark";
     static final String SECRET_KEY = "benchmark-secret";
@@ -34,7 +34,11 @@ final class S3Servers implements AutoCloseable {
     private final InetSocketAddress gateway;
     private final ManagedProcess kelp;
 
-    /** Starts Kelp and waits until a file id can be had and the gateway listens. @param flags more of them */
+    /**
+     * Starts Kelp and waits until a file id can be assigned and the gateway is listening.
+     *
+     * @param flags additional command-line flags
+     */
     S3Servers(HttpFiles http, Path weed, TestDirectory directory, String... flags) throws InterruptedException {
         this.directory = directory;
         master = reserve();
@@ -54,7 +58,7 @@ final class S3Servers implements AutoCloseable {
         });
     }
 
-    /** MinIO's server, if it is on the PATH or where Go installs programs. */
+    /** Returns the MinIO server executable, if it is on the PATH or in Go's install directory. */
     static Optional<Path> findMinio() {
         String path = System.getenv().getOrDefault("PATH", "");
         String go = System.getenv().getOrDefault("GOPATH", System.getProperty("user.home") + "/go");
@@ -62,7 +66,11 @@ final class S3Servers implements AutoCloseable {
                 .map(place -> Path.of(place, "minio")).filter(Files::isExecutable).findFirst();
     }
 
-    /** Starts MinIO with one directory on the same disk. @return its address */
+    /**
+     * Starts MinIO with a single data directory on the same disk.
+     *
+     * @return its address
+     */
     InetSocketAddress startMinio(Path program) throws InterruptedException {
         InetSocketAddress address = reserve();
         ManagedProcess minio = run(ProcessPlan.of("minio", directory.path(), List.of(

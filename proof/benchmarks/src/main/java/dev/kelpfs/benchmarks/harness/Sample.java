@@ -3,10 +3,10 @@ package dev.kelpfs.benchmarks.harness;
 import dev.kelpfs.benchmarks.load.LoadResult;
 
 /**
- * One measurement of one round.
+ * One measurement from one round.
  *
- * @param load result of the load generator
- * @param processorMicros processor time of the server for each request
+ * @param load the load generator's result
+ * @param cpuMicros server CPU time per request
  */
 record Sample(LoadResult load, double processorMicros) {
     double perSecond() {

@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Volume servers that only send heartbeats to a master, each with some volumes. They stay connected until this is closed. */
+/**
+ * Simulated volume servers that only send heartbeats to a master, each reporting a number of volumes. They stay
+ * connected until closed.
+ */
 final class SimulatedServers implements AutoCloseable {
     private static final int STREAMS_PER_CONNECTION = 50;
     private static final int SERVERS_PER_HOST = 100;
@@ -45,7 +48,7 @@ final class SimulatedServers implements AutoCloseable {
                     SeaweedGrpc.newStub(connections.getLast().to(master)).sendHeartbeat(new StreamObserver<>() {
                         @Override
                         public void onNext(HeartbeatResponse response) {
-                            // Its settings concern only real servers.
+                            // The settings in the response matter only to real servers.
                         }
 
                         @Override
@@ -75,7 +78,7 @@ final class SimulatedServers implements AutoCloseable {
         }
     }
 
-    /** Servers that the master has disconnected. */
+    /** Returns the number of servers that the master has disconnected. */
     int disconnected() {
         return ended.get();
     }

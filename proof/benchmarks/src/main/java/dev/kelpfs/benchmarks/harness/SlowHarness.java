@@ -24,8 +24,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Measures the effect of five thousand slow clients: maximum heap, buffer memory and resident memory, and the time of a
- * 100 KB read by another client. Each kind of slowness is tested with a new server.
+ * Measures the impact of five thousand slow clients: peak heap, buffer and resident memory, and the latency of a 100 KB
+ * read by another client. Each slow-client behavior is tested on a fresh server.
  */
 public final class SlowHarness {
     private static final int CLIENTS = 5000;
@@ -44,7 +44,11 @@ public final class SlowHarness {
         this.weed = weed;
     }
 
-    /** @param args the launcher, as {@code -weed=<path>} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args the launcher, as {@code -weed=<path>}
+     */
     public static void main(String[] args) throws Exception {
         if (args.length != 1 || !args[0].startsWith("-weed=")) {
             System.err.println("usage: bench slow");

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Measures the start time of a server, and the memory of a short command. */
+/** Measures server startup time and the memory use of a short-lived command. */
 final class SmallFigures {
     private static final String HOST = "127.0.0.1";
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -27,7 +27,7 @@ final class SmallFigures {
         this.weed = weed;
     }
 
-    /** Time from {@code ./weed server} with an empty directory to the first stored file. */
+    /** Returns the time from launching {@code ./weed server} on an empty directory to the first stored file. */
     Duration startToFirstFile(byte[] content) throws IOException, InterruptedException {
         try (TestDirectory directory = TestDirectory.create("start"); PortPair master = PortPair.reserve();
                 PortPair volume = PortPair.reserve()) {
@@ -53,7 +53,7 @@ final class SmallFigures {
         }
     }
 
-    /** Maximum observed memory of {@code weed version}. */
+    /** Returns the peak observed memory of {@code weed version}. */
     long versionPeakBytes() throws InterruptedException {
         try (TestDirectory directory = TestDirectory.create("version")) {
             ProcessPlan plan = ProcessPlan.of("version", directory.path(), List.of(weed.toString(), "version"));

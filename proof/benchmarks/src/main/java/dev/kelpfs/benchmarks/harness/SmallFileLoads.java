@@ -14,13 +14,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** The kinds of load with small files, for one set of servers. Used by one thread. */
+/** Small-file workloads for one set of servers. Not thread-safe. */
 final class SmallFileLoads {
     private static final int FILES_TO_READ = 20_000;
     private static final int TEXTS_TO_READ = 5_000;
     private static final int TEXT_BYTES = 4 << 10;
     private static final String TEXT = "text/plain";
-    /** More than any server here can store in a second, so that no id is written twice. */
+    /** Exceeds what any of these servers can store per second, so that no id is written twice. */
     private static final int FRESH_IDS_PER_SECOND = 120_000;
     private static final String BOUNDARY = "kelp-bench-7f1c";
 
@@ -50,10 +50,10 @@ final class SmallFileLoads {
     }
 
     /**
-     * Stores the files that are read later.
+     * Stores the files that will be read later.
      *
-     * @param directory for lists of targets; of this set of servers alone
-     * @param content of each file
+     * @param directory holds target lists; must not be shared with other servers
+     * @param content the content of each file
      */
     static SmallFileLoads prepare(
             HttpFiles http, MeasuredServers servers, LoadGenerator load, int connections, Path directory, byte[] content)
@@ -64,14 +64,14 @@ final class SmallFileLoads {
         return loads;
     }
 
-    /** As {@link #prepare}, but reads the files that it stored earlier with the same directory, if any. */
+    /** Like {@link #prepare}, but reuses any files stored earlier with the same directory. */
     static SmallFileLoads ofStored(
             HttpFiles http, MeasuredServers servers, LoadGenerator load, int connections, Path directory, byte[] content)
             throws IOException {
         return new SmallFileLoads(http, servers, load, connections, directory, content);
     }
 
-    /** Puts one kind of load on its server. */
+    /** Runs one workload against its server. */
     Sample run(LoadKind kind, Duration duration) throws IOException, InterruptedException {
         MeasuredServers.Process server = switch (kind) {
             case CEILING -> servers.ceiling();
@@ -104,7 +104,7 @@ final class SmallFileLoads {
         return new Workload(server, "POST", targets, Workload.Order.SEQUENTIAL, List.of("Content-Type: " + type), body);
     }
 
-    /** Lines of a log, which shrink to about a fourth. */
+    /** Generates log lines, which compress to about a quarter of their size. */
     private static byte[] text() {
         StringBuilder lines = new StringBuilder(TEXT_BYTES);
         RandomGenerator random = new Seed(2).random();

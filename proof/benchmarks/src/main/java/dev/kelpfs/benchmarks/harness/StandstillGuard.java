@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Ends a measurement with an error when a server has died, or when nothing was finished for ten minutes. Whoever uses a mounted directory
- * waits for its process, and for the filer behind it, and cannot be interrupted. Safe for all threads.
+ * Watchdog that aborts a benchmark if a server dies or no step completes for ten minutes. Needed because access to a
+ * mounted directory blocks uninterruptibly on the mount process and the filer behind it. Thread-safe.
  */
 final class StandstillGuard implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofSeconds(1);
@@ -19,29 +19,33 @@ final class StandstillGuard implements AutoCloseable {
 
     private final Ticker ticker = Ticker.system();
     private final Thread measuring = Thread.currentThread();
-    /** What ends them, and frees who waits for them. */
+    /** Watched servers, each with an action that stops it and unblocks its callers. */
     private final Map<ManagedProcess, Runnable> servers = new ConcurrentHashMap<>();
     private final PeriodicTask task =
             new PeriodicTask("checking for dead servers", Thread.ofPlatform().daemon().factory(), ticker, PERIOD, this::check);
     private volatile long lastNanos = ticker.nanos();
     private volatile boolean hasFailed;
 
-    /** For the thread that calls this. */
+    /** Starts a watchdog for the calling thread. */
     StandstillGuard() {
         task.start();
     }
 
-    /** From now on, it must not end. @param ending ends it, and frees who waits for it */
+    /**
+     * Starts watching a server, which must now stay alive.
+     *
+     * @param stopper stops the server and unblocks its callers
+     */
     void require(ManagedProcess server, Runnable ending) {
         servers.put(server, ending);
     }
 
-    /** It may end now. */
+    /** Stops watching a server, so that it may exit. */
     void release(ManagedProcess server) {
         servers.remove(server);
     }
 
-    /** Something was finished. */
+    /** Records that a step has completed. */
     void goesOn() {
         lastNanos = ticker.nanos();
     }
@@ -57,12 +61,16 @@ final class StandstillGuard implements AutoCloseable {
         hasFailed = true;
         System.err.println("benchmark failed: " + reason);
         List.copyOf(servers.values()).forEach(Runnable::run);
-        // What it was waiting for fails now, so it cleans up and ends by itself.
+        // The blocked call now fails, so the benchmark thread cleans up and exits.
         measuring.join(CLEANING);
         System.exit(1);
     }
 
-    /** @throws IllegalStateException if the measurement has failed */
+    /**
+     * Stops the watchdog.
+     *
+     * @throws IllegalStateException if the benchmark failed
+     */
     @Override
     public void close() {
         task.stop();

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.DoublePredicate;
 
-/** Measures {@code weed filer.sync} between two clusters of one process each, and the first read of a file of a mounted bucket. */
+/**
+ * Benchmarks {@code weed filer.sync} between two single-process clusters, and the first read of a file in a mounted
+ * bucket.
+ */
 public final class SyncHarness {
     private static final double ARRIVAL_AT_LEAST = 0.3;
     private static final double LAG_AT_MOST = 2;
@@ -21,7 +24,11 @@ public final class SyncHarness {
 
     private SyncHarness() {}
 
-    /** @param args see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) throws Exception {
         RoundsOptions options;
         try {

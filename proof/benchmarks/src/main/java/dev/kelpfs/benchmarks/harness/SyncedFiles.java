@@ -23,7 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Stores small files at one cluster, and watches when they arrive at the other. */
+/** Writes small files to one cluster and records when they arrive in the other. */
 final class SyncedFiles {
     private static final int FILES = 20_000;
     private static final int STEADY_SECONDS = 10;
@@ -37,7 +37,11 @@ final class SyncedFiles {
     private final ManagedProcess sync;
     private final Ticker ticker;
 
-    /** @param sync keeps both equal */
+    /**
+     * Creates the benchmark.
+     *
+     * @param sync the process that replicates between the clusters
+     */
     SyncedFiles(HttpFiles http, InetSocketAddress from, InetSocketAddress to, ManagedProcess sync, Ticker ticker) {
         this.http = http;
         this.from = from;
@@ -46,7 +50,7 @@ final class SyncedFiles {
         this.ticker = ticker;
     }
 
-    /** Files a second that one cluster took, and that came to the other, each counted from the first request on. */
+    /** Files per second written to the source and replicated to the target, both measured from the first request. */
     record Burst(double takenPerSecond, double arrivedPerSecond) {}
 
     Burst burst(String directory) throws IOException, InterruptedException {
@@ -60,7 +64,11 @@ final class SyncedFiles {
         }
     }
 
-    /** Stores files at a rate. @return the longest time in seconds from the answer to the arrival of a file */
+    /**
+     * Stores files at a fixed rate.
+     *
+     * @return the longest time from a write's response to the file's arrival, in seconds
+     */
     double longestLag(String directory, double perSecond) throws IOException, InterruptedException {
         try (Arrivals arrivals = new Arrivals(directory)) {
             Map<String, Long> taken = store(directory, (int) (perSecond * STEADY_SECONDS), perSecond);
@@ -72,7 +80,12 @@ final class SyncedFiles {
         }
     }
 
-    /** @param perSecond 0 for as fast as possible @return when each file was taken, by name */
+    /**
+     * Stores files in the source cluster.
+     *
+     * @param perSecond the write rate; 0 for unthrottled
+     * @return the time at which each write was acknowledged, by file name
+     */
     private Map<String, Long> store(String directory, int files, double perSecond) throws IOException, InterruptedException {
         Map<String, Long> taken = new ConcurrentHashMap<>();
         long start = ticker.nanos();
@@ -97,7 +110,7 @@ final class SyncedFiles {
         return taken;
     }
 
-    /** Notes when files of a directory arrive. */
+    /** Records the arrival times of a directory's files. */
     private final class Arrivals implements AutoCloseable {
         private final Map<String, Long> nanos = new ConcurrentHashMap<>();
         private final FilerClient filer = FilerClient.connect(FilerClientOptions.of(ServerAddress.parse(HttpFiles.hostPort(to))));
@@ -117,7 +130,7 @@ final class SyncedFiles {
                     if (!name.isEmpty()) nanos.putIfAbsent(name, ticker.nanos());
                 }
             } catch (IOException closed) {
-                // The measurement has ended. If the filer is away, the wait for the files says so.
+                // The measurement is over. If the filer is down instead, the wait for the files reports it.
             }
         }
 

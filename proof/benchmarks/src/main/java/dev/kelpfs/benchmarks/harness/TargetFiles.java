@@ -19,8 +19,8 @@ import java.util.concurrent.Future;
 import java.util.random.RandomGenerator;
 
 /**
- * Writes lists of file ids for the load generator. Ids are shuffled within large windows, so that neighbouring requests
- * use different volumes and keys, as with many users.
+ * Writes lists of file ids for the load generator. Ids are shuffled within large windows, so that consecutive requests
+ * hit different volumes and keys, as they would with many users.
  */
 final class TargetFiles {
     private static final int IDS_PER_ASSIGN = 250;
@@ -36,7 +36,11 @@ final class TargetFiles {
         this(http, master, "", random);
     }
 
-    /** @param parameters of assignments, each with its ampersand in front */
+    /**
+     * Creates an instance.
+     *
+     * @param parameters extra assign parameters, each with a leading ampersand
+     */
     TargetFiles(HttpFiles http, InetSocketAddress master, String parameters, RandomGenerator random) {
         this.parameters = parameters;
         this.http = http;
@@ -59,12 +63,12 @@ final class TargetFiles {
         }
     }
 
-    /** Stores {@code count} files with the same content, with one assignment for each, and writes their ids. */
+    /** Stores {@code count} files with identical content, using one assign request each, and writes their ids. */
     void store(Path file, int count, byte[] content) throws IOException, InterruptedException {
         store(file, count, "application/octet-stream", content);
     }
 
-    /** The same with a media type. */
+    /** Like {@link #store(Path, int, byte[])}, but with a media type. */
     void store(Path file, int count, String type, byte[] content) throws IOException, InterruptedException {
         List<FileId> stored = Collections.synchronizedList(new ArrayList<>(count));
         try (ExecutorService threads = Executors.newFixedThreadPool(STORING_THREADS)) {

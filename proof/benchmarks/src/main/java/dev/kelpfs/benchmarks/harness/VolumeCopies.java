@@ -29,17 +29,19 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Compares the copy of a volume of 1 GiB from one volume server to another with a gRPC stream of as many bytes that nobody stores. */
+/**
+ * Compares copying a 1 GiB volume between volume servers with a gRPC stream of the same size whose data is discarded.
+ */
 final class VolumeCopies {
     private static final int FILE_BYTES = 1 << 20;
     private static final int FILES = 1024;
 
     private VolumeCopies() {}
 
-    /** Seconds in one round. */
+    /** Times for one round, in seconds. */
     record Times(double copy, double stream) {}
 
-    /** Sends the same MiB again and again. */
+    /** Sends the same 1 MiB buffer repeatedly. */
     private static final class PlainSource extends VolumeServerGrpc.VolumeServerImplBase {
         private final CopyFileResponse piece;
 

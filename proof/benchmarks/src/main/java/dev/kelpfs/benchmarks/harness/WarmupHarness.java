@@ -18,22 +18,22 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Measures how fast a server is in its first seconds. Each kind of load has servers of its own that were just started, and runs in windows
- * one after the other. With another checkout, both take turns.
+ * Measures server throughput in the first seconds after startup. Each workload gets freshly started servers and runs in
+ * consecutive time windows. If another checkout is given, the two take turns.
  */
 public final class WarmupHarness {
     private static final int FILE_BYTES = 1024;
     private static final Duration WINDOW = Duration.ofSeconds(5);
-    /** The windows that the table shows, by their end in seconds of load. */
+    /** Windows shown in the table, identified by their end time in seconds. */
     private static final List<Integer> SHOWN = List.of(5, 10, 15, 20, 30, 60);
-    /** The rate of the windows after this one counts as that of a warm server. */
+    /** Windows after this time define the warm rate. */
     private static final int WARM_SECONDS = 60;
     private static final int LAST_SECONDS = 80;
     private static final List<LoadKind> KINDS = List.of(LoadKind.MULTIPART_POST, LoadKind.GET);
 
     private final HarnessOptions options;
     private final byte[] content;
-    /** Samples of each window, by row of the table and end of the window. */
+    /** Samples by table row and window end time. */
     private final Map<String, Map<Integer, List<Sample>>> samples = new TreeMap<>();
 
     private WarmupHarness(HarnessOptions options, byte[] content) {
@@ -41,7 +41,11 @@ public final class WarmupHarness {
         this.content = content;
     }
 
-    /** @param args see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) throws Exception {
         Seed seed = Seed.announced("bench warmup");
         WarmupHarness harness;

@@ -1,7 +1,7 @@
 /**
- * The end-to-end harness: {@link dev.kelpfs.benchmarks.harness.Harness} starts a ceiling, a master and a volume server
- * as processes of this machine, puts load on them in turns, and prints one table of medians. With alternating rounds,
- * disturbances of the machine affect all of them equally.
+ * End-to-end benchmark harness. {@link dev.kelpfs.benchmarks.harness.Harness} starts a ceiling server, a master and a
+ * volume server as local processes, loads them in turn, and prints a table of medians. Interleaving the rounds exposes
+ * all of them equally to machine noise.
  */
 @NullMarked
 package dev.kelpfs.benchmarks.harness;

@@ -23,10 +23,10 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The memory of an index, and the longest time of one insert, while it is filled with ascending or random keys. The
- * secondary results count: bytes for each needle in the second half of the growth, and the longest insert. The time of
- * each insert is the minimum of three identical runs, to exclude delays by the machine. The longest observed time is
- * shown too.
+ * Measures an index's memory use and worst-case insert latency while it is filled with ascending or random keys. The
+ * secondary results are the ones that matter: bytes per needle during the second half of the fill, and the slowest
+ * insert. Each insert time is the minimum of three identical runs, to filter out machine noise. The longest raw time is
+ * also reported.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SingleShotTime)
@@ -43,15 +43,15 @@ public class IndexSizeBenchmark {
 
     private final Ticker ticker = Ticker.system();
 
-    /** Additional results of JMH, which are summed over iterations; therefore there is only one iteration. */
+    /** Auxiliary JMH counters. JMH sums them across iterations, so there is only one iteration. */
     @State(Scope.Thread)
     @AuxCounters(AuxCounters.Type.EVENTS)
     public static class Seen {
-        /** Mean over the second half of the growth. */
+        /** Mean over the second half of the fill. */
         public double bytesPerNeedle;
-        /** Maximum in the second half of the growth. */
+        /** Maximum over the second half of the fill. */
         public double mostBytesPerNeedle;
-        /** After all inserts. */
+        /** Value after all inserts. */
         public double finalBytesPerNeedle;
         public double longestInsertMicros;
         public double longestSeenMicros;

@@ -24,7 +24,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Encoding and parsing one record, and the checksum alone, which takes most of the time. */
+/** Benchmarks encoding and parsing a record, and separately the checksum, which dominates both. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -55,13 +55,13 @@ public class RecordBenchmark {
         record.flip();
     }
 
-    /** Includes the checksum, as in a write. */
+    /** Encodes a record including its checksum, as a write does. */
     @Benchmark
     public ByteBuffer[] encode() {
         return encoder.encode(draft(), COOKIE, 1L);
     }
 
-    /** Includes the checksum, as in a read. */
+    /** Parses a record and verifies its checksum, as a read does. */
     @Benchmark
     public int parse() throws DamagedRecordException {
         return NeedleRecord.parse(record, RecordVersion.CURRENT, KEY.bits(), bodyBytes, FILE, 8).dataBytes();

@@ -17,7 +17,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** The memory of the indexes of very many small volumes. The secondary result counts: bytes for each index. */
+/**
+ * Measures index memory for a very large number of small volumes. The secondary result, bytes per index, is the one
+ * that matters.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -31,7 +34,7 @@ public class SmallIndexesBenchmark {
     @Param({"0", "10", "100", "1000"})
     int keys;
 
-    /** Additional results of JMH, which are summed over iterations; therefore there is only one iteration. */
+    /** Auxiliary JMH counters. JMH sums them across iterations, so there is only one iteration. */
     @State(Scope.Thread)
     @AuxCounters(AuxCounters.Type.EVENTS)
     public static class Seen {

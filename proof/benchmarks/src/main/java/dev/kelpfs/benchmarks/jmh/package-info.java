@@ -1,6 +1,6 @@
 /**
- * Single parts under JMH: records, checksum, index. Run all with {@code ./bench jmh} (arguments after it are JMH's
- * own). {@code JmhTest} runs each once with little data, to check that they work.
+ * JMH microbenchmarks for records, checksums and the index. Run them all with {@code ./bench jmh}; further arguments
+ * are passed to JMH. {@code JmhTest} smoke-tests each one with a small data set.
  */
 @NullMarked
 package dev.kelpfs.benchmarks.jmh;

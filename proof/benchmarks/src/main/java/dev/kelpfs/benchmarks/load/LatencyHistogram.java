@@ -1,8 +1,8 @@
 package dev.kelpfs.benchmarks.load;
 
 /**
- * A histogram of durations whose bucket width grows with the value, so that percentiles are accurate to 1/64. Not
- * thread-safe: use one for each thread, and {@link #add} them at the end.
+ * A latency histogram whose bucket width grows with the value, so that percentiles are accurate to 1/64. Not
+ * thread-safe: use one per thread, and merge them with {@link #add} at the end.
  */
 final class LatencyHistogram {
     private static final int SUB_BITS = 6;
@@ -25,7 +25,9 @@ final class LatencyHistogram {
         return total;
     }
 
-    /** The largest value of the bucket in which the {@code share}-th (0 to 1) of all durations lies; 0 without any. */
+    /**
+     * Returns the upper bound of the bucket that contains the given quantile (0 to 1), or 0 if the histogram is empty.
+     */
     long percentile(double share) {
         long rank = Math.max(1, (long) Math.ceil(share * total));
         long seen = 0;

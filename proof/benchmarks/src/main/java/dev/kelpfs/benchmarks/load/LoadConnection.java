@@ -8,7 +8,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
-/** One keep-alive connection with at most one request in flight. Used by one thread. */
+/** A keep-alive connection with at most one request in flight. Not thread-safe. */
 final class LoadConnection implements AutoCloseable {
     private static final int BUFFER_BYTES = 32 * 1024;
 
@@ -37,7 +37,7 @@ final class LoadConnection implements AutoCloseable {
         }
     }
 
-    /** Starts the next request; bytes that the socket does not accept at once are sent later. */
+    /** Starts the next request. Bytes that the socket does not accept immediately are sent later. */
     void send(byte[] head, byte[] target, byte[] rest, long nowNanos) throws IOException {
         sentNanos = nowNanos;
         out.clear().put(head).put(target).put(rest).flip();
@@ -49,7 +49,11 @@ final class LoadConnection implements AutoCloseable {
         key.interestOps(out.hasRemaining() ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ);
     }
 
-    /** Reads the available bytes. @return the status of a complete response, else 0 */
+    /**
+     * Reads the available bytes.
+     *
+     * @return the status code if a response is complete, otherwise 0
+     */
     int receive() throws IOException {
         in.clear();
         if (channel.read(in) < 0) throw new EOFException("the server closed a keep-alive connection");

@@ -5,14 +5,14 @@ import java.time.Duration;
 
 /** Runs a workload against a server. */
 public interface LoadGenerator {
-    /** Name and version, for the head of the table. */
+    /** Returns the name and version, for the table header. */
     String describe();
 
     /**
-     * Runs the workload for the given time.
+     * Runs the workload for the given duration.
      *
      * @param connections number of keep-alive connections, each with one request in flight
-     * @throws IOException if the server cannot be reached or the generator itself failed; a request that fails is counted
+     * @throws IOException if the server is unreachable or the generator itself fails; failed requests are only counted
      */
     LoadResult run(Workload workload, int connections, Duration duration) throws IOException, InterruptedException;
 }

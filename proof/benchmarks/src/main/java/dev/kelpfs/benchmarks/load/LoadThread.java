@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
-/** One thread of the built-in generator: a selector and its share of the connections. */
+/** One thread of the built-in load generator: a selector and its share of the connections. */
 final class LoadThread implements Callable<LoadThread.Count> {
-    /** Longer than any target that we make. */
+    /** Exceeds the length of any generated target. */
     private static final int MAX_TARGET_BYTES = 512;
 
     private static final long SELECT_MILLIS = 50;
@@ -84,7 +84,10 @@ final class LoadThread implements Callable<LoadThread.Count> {
         }
     }
 
-    /** A broken connection counts as one failure; if no new one can be made, the thread goes on with fewer. */
+    /**
+     * Replaces a broken connection, which counts as one failure. If reconnecting fails, the thread continues with fewer
+     * connections.
+     */
     private void replace(LoadConnection broken, Selector selector, List<LoadConnection> open) {
         open.remove(broken);
         try {

@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** The built-in load generator: needs no installation, but somewhat more processor time than {@link WrkLoad}. */
+/** The built-in load generator. Needs no installation, but uses somewhat more CPU than {@link WrkLoad}. */
 public final class OwnLoad implements LoadGenerator {
     private static final int THREADS = 2;
 

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Finds the end of each response on a connection with little processor time: only status and Content-Length are parsed.
- * Chunked responses are not supported, because no measured request gets one.
+ * Finds response boundaries on a connection with minimal CPU use: only the status and Content-Length are parsed.
+ * Chunked responses are not supported, because no benchmarked request receives one.
  */
 final class ResponseParser {
     private static final int MAX_HEAD_BYTES = 8 * 1024;
@@ -17,7 +17,7 @@ final class ResponseParser {
     private int status;
 
     /**
-     * Consumes bytes until a response is complete or there are no more.
+     * Consumes bytes until a response is complete or the buffer is exhausted.
      *
      * @return the status of the completed response, or 0 if more bytes are needed
      */

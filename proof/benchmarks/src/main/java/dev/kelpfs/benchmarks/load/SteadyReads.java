@@ -14,11 +14,12 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
 /**
- * A client that reads at a steady rate, whatever the server does, and measures how long its requests wait. A request counts from the moment
- * at which it was due, so a pause of the server delays all that fall into it. {@link #stop} ends it.
+ * A client that reads at a fixed rate regardless of server behavior, and records latencies. Latency is measured from a
+ * request's scheduled time, so a server pause counts against every request scheduled during it. Runs until
+ * {@link #stop} is called.
  */
 public final class SteadyReads {
-    /** On several connections, because each is served by one thread of the server. */
+    /** Uses several connections, because each one is served by a single server thread. */
     private static final int CONNECTIONS = 4;
     private static final int BUFFER_BYTES = 16 * 1024;
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(60);
@@ -38,22 +39,27 @@ public final class SteadyReads {
     }
 
     /**
-     * What the client saw.
+     * Results observed by the client.
      *
-     * @param failures answers other than 2xx
-     * @param longestNanos the longest wait for an answer
-     * @param ownNanos how late this client itself was at most, because the machine was busy: so much of the longest wait may be its own
+     * @param failures number of non-2xx responses
+     * @param maxNanos the highest latency
+     * @param clientDelayNanos the client's worst scheduling delay on a busy machine; this much of the highest latency
+     *     may be the client's own
      */
     public record Result(long reads, long failures, long p50Nanos, long p99Nanos, long longestNanos, long ownNanos) {}
 
-    /** Starts the thread of the client. */
+    /** Starts the client thread. */
     public static SteadyReads start(Workload workload, int perSecond, Ticker ticker) {
         SteadyReads reads = new SteadyReads(workload, perSecond, ticker);
         Thread.ofPlatform().name("steady-reads").daemon().start(reads.work);
         return reads;
     }
 
-    /** Ends the client. @throws IOException if the server closed a connection, or did not answer for a minute */
+    /**
+     * Stops the client.
+     *
+     * @throws IOException if the server closed a connection or did not respond for a minute
+     */
     public Result stop() throws IOException, InterruptedException {
         stopped = true;
         try {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/** The targets of a workload, distributed to threads. */
+/** A workload's targets, partitioned among threads. */
 final class Targets {
     private final byte[][] lines;
     private final Workload.Order order;
@@ -25,7 +25,7 @@ final class Targets {
         return new Targets(lines, workload.order());
     }
 
-    /** The sequence of targets for thread {@code index} of {@code threads}. For that thread only. */
+    /** Returns the target sequence for thread {@code index} of {@code threads}. Only that thread may use it. */
     Supplier<byte[]> of(int index, int threads) {
         if (order == Workload.Order.RANDOM || lines.length < threads) {
             SplittableRandom random = new SplittableRandom(index);

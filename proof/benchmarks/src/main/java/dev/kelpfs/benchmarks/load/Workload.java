@@ -5,18 +5,19 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The requests of a load.
+ * The requests that make up a workload.
  *
- * @param address the server
- * @param method GET, POST ...
- * @param targets file with one request target per line ({@code /3,01637037d6}), at least one
- * @param order how lines are chosen
- * @param headers lines such as {@code Content-Type: image/bench}; Host and Content-Length are added
+ * @param address the server address
+ * @param method the HTTP method, such as GET or POST
+ * @param targets file with one request target per line ({@code /3,01637037d6}); must not be empty
+ * @param order how lines are selected
+ * @param headers header lines such as {@code Content-Type: image/bench}; Host and Content-Length are added
+ *     automatically
  * @param body sent with every request; empty for none
  */
 public record Workload(
         InetSocketAddress address, String method, Path targets, Order order, List<String> headers, byte[] body) {
-    /** How the next target is chosen. */
+    /** Order in which targets are selected. */
     public enum Order {
         /** Random lines. */
         RANDOM,
@@ -29,7 +30,7 @@ public record Workload(
         body = body.clone();
     }
 
-    /** Reads of random targets. */
+    /** Returns a workload that reads random targets. */
     public static Workload get(InetSocketAddress address, Path targets) {
         return new Workload(address, "GET", targets, Order.RANDOM, List.of(), new byte[0]);
     }
@@ -39,12 +40,12 @@ public record Workload(
         return body.clone();
     }
 
-    /** The request before its target. */
+    /** Returns the part of the request before the target. */
     String head() {
         return method + " ";
     }
 
-    /** The request after its target, including the empty line before the body. */
+    /** Returns the part of the request after the target, including the blank line before the body. */
     String tail() {
         StringBuilder tail = new StringBuilder(" HTTP/1.1\r\nHost: ")
                 .append(address.getHostString()).append(':').append(address.getPort()).append("\r\n");

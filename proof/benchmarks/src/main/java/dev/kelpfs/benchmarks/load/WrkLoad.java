@@ -15,7 +15,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code wrk}, the usual tool: written in C, so it takes the least processor time away from the server beside it. */
+/**
+ * Runs {@code wrk}, the standard load generator. It is written in C, so it takes the least CPU away from a server on
+ * the same machine.
+ */
 public final class WrkLoad implements LoadGenerator {
     private static final int THREADS = 2;
     private static final Duration GRACE = Duration.ofSeconds(30);
@@ -29,10 +32,14 @@ public final class WrkLoad implements LoadGenerator {
         this.version = version;
     }
 
-    /** Looks for {@code wrk} on the PATH. @param directory takes the script that wrk runs */
+    /**
+     * Looks for {@code wrk} on the PATH.
+     *
+     * @param directory where the wrk script is written
+     */
     public static Optional<WrkLoad> find(Path directory) throws InterruptedException {
         try {
-            // wrk -v prints its version and usage, and ends with 1.
+            // wrk -v prints its version and usage, then exits with status 1.
             String output = call(List.of("wrk", "-v"), GRACE).output();
             Matcher version = Pattern.compile("^wrk (?:debian/)?(\\S+)").matcher(output);
             Path script = directory.resolve("load.lua");
@@ -86,7 +93,7 @@ public final class WrkLoad implements LoadGenerator {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try {
             process.getOutputStream().close();
-            // Its output is a few lines, so it cannot fill the pipe while we wait.
+            // The output is only a few lines, so it cannot fill the pipe while we wait.
             if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IOException(command.get(0) + " did not exit within " + limit.toSeconds() + " s");
             }

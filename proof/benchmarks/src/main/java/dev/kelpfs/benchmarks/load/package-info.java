@@ -1,7 +1,8 @@
 /**
- * Load over HTTP on keep-alive connections in a closed loop: each connection sends its next request when the answer to
- * the last one is complete. A {@link dev.kelpfs.benchmarks.load.Workload} has the requests, a
- * {@link dev.kelpfs.benchmarks.load.LoadGenerator} sends them: {@code wrk} if it is installed, else the built-in one.
+ * Closed-loop HTTP load over keep-alive connections: each connection sends its next request once the previous response
+ * is complete. A {@link dev.kelpfs.benchmarks.load.Workload} defines the requests and a
+ * {@link dev.kelpfs.benchmarks.load.LoadGenerator} sends them, using {@code wrk} if it is installed and the built-in
+ * generator otherwise.
  */
 @NullMarked
 package dev.kelpfs.benchmarks.load;

@@ -20,7 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Measures synced writes: by one writer for each volume, which needs a sync for each write, and by many writers, which
+ * Measures durable writes with one writer per volume, which needs one sync per write, and with many writers, which
  * share syncs.
  */
 final class DurableWrites {
@@ -36,15 +36,15 @@ final class DurableWrites {
     }
 
     /**
-     * The results of one run.
+     * Results of one run.
      *
-     * @param perSecond durable writes
-     * @param writesPerSync average number of writes for each sync
-     * @param syncMillis average time of a sync
+     * @param perSecond durable writes per second
+     * @param writesPerSync average number of writes per sync
+     * @param syncMillis average sync latency
      */
     record Rate(double perSecond, double writesPerSync, double syncMillis) {}
 
-    /** Runs the writers for the given time. */
+    /** Runs the writers for the given duration. */
     Rate measure(int writers, int volumes, Duration delay, Duration duration) throws IOException, InterruptedException {
         SyncTimer timer = new SyncTimer(ticker, delay);
         Path directory = Files.createTempDirectory(parent, "writes-");

@@ -25,8 +25,8 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 
 /**
- * Measures erasure coding: the coder on one core beside the memory of the machine, the encoding of a volume beside the disk, and reads from
- * shards beside those from a plain volume.
+ * Benchmarks erasure coding: single-core codec throughput versus memory bandwidth, volume encoding versus raw disk
+ * speed, and reads from shards versus reads from a regular volume.
  */
 public final class EcHarness {
     private static final int SHARD_BYTES = 256 << 10;
@@ -56,7 +56,11 @@ public final class EcHarness {
         this.ticker = ticker;
     }
 
-    /** @param args see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) throws IOException, InterruptedException {
         RoundsOptions options;
         try {
@@ -91,7 +95,7 @@ public final class EcHarness {
                 () -> code.compute(LAST_TEN_BITS, data, FIRST_FOUR_BITS, made, SHARD_BYTES));
     }
 
-    /** GB of data a second. */
+    /** Measures throughput in GB of data per second, and adds a row. */
     private void rates(String name, double atLeast, Runnable pass) {
         List<Double> rates = new ArrayList<>();
         for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
@@ -149,7 +153,7 @@ public final class EcHarness {
         row("  ratio", "%.2f", shares, ">= " + CODED_READS_AT_LEAST, Medians.of(shares, share -> share) < CODED_READS_AT_LEAST);
     }
 
-    /** Seconds for reading a file once and writing 1.4 times its length, synced. */
+    /** Returns the seconds needed to read a file once, write 1.4 times its length, and sync. */
     private double copy(Disk disk, Path from, Path to) throws IOException {
         long start = ticker.nanos();
         ByteBuffer window = ByteBuffer.allocateDirect(FILE_BYTES);

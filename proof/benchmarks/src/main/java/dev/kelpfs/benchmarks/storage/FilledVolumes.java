@@ -14,14 +14,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Creates volumes with files, without a server. */
+/** Creates populated volumes without a server. */
 public final class FilledVolumes {
     private FilledVolumes() {}
 
     /**
-     * Creates volumes and distributes files to them, synced.
+     * Creates volumes, spreads files across them, and syncs them.
      *
-     * @param content of every file
+     * @param content the content of every file
      * @return the ids of all files
      */
     public static List<FileId> fill(Path directory, int volumes, int files, byte[] content, Ticker ticker) throws IOException {

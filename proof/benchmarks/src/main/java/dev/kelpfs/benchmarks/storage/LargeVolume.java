@@ -21,18 +21,18 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * Measures writing and opening a volume with many small needles. It is opened in a new process each time, as after a
- * restart of a server.
+ * Measures writing and opening a volume with many small needles. Each open runs in a new process, as after a server
+ * restart.
  */
 final class LargeVolume {
     private static final int ID = 1;
     private static final int DATA_BYTES = 16;
-    /** Keys have gaps, because other volumes get the keys between. */
+    /** Keys have gaps, because the keys in between go to other volumes. */
     private static final int KEY_STEP = 7;
-    /** One of this number of needles is overwritten, and one deleted. */
+    /** One in this many needles is overwritten, and as many are deleted. */
     private static final int CHANGED_SHARE = 100;
 
-    /** As the launcher starts a volume server. */
+    /** The JVM flags with which the launcher starts a volume server. */
     private static final List<String> SERVER_FLAGS = List.of(
             "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-XX:+UseParallelGC",
             "-XX:ParallelGCThreads=2", "-XX:CompileThresholdScaling=2", "-XX:Tier4InvocationThreshold=3500",
@@ -47,7 +47,11 @@ final class LargeVolume {
         this.ticker = ticker;
     }
 
-    /** Writes the volume. @return appends per second */
+    /**
+     * Writes the volume.
+     *
+     * @return appends per second
+     */
     double fill(int needles) throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         ByteBuffer data = ByteBuffer.allocateDirect(DATA_BYTES);
@@ -71,7 +75,7 @@ final class LargeVolume {
     private static void append(Volume volume, int number, ByteBuffer data) throws IOException {
         NeedleDraft draft = OpenedStore.draft(key(number).bits(), data);
         AppendResult result = volume.tryAppend(draft);
-        // Retries with a blocking call, as a server does, if the old record is not in memory.
+        // If the old record is not cached, retry with a blocking call, as a server does.
         if (result instanceof AppendResult.Busy) result = volume.append(draft, Durability.PROCESS_DEATH);
         if (!(result instanceof AppendResult.Stored)) {
             throw new IllegalStateException("benchmark append failed: " + result);
@@ -82,7 +86,11 @@ final class LargeVolume {
         return new NeedleKey((long) number * KEY_STEP);
     }
 
-    /** Opens the volume in a new process and checks its content. @return the time for opening it */
+    /**
+     * Opens the volume in a new process and verifies its content.
+     *
+     * @return the time taken to open it
+     */
     Duration open(int needles) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -95,7 +103,11 @@ final class LargeVolume {
         return Duration.ofNanos(Long.parseLong(answer));
     }
 
-    /** Opens a volume and prints the time in nanoseconds. @param args directory and number of needles */
+    /**
+     * Opens a volume and prints the elapsed nanoseconds.
+     *
+     * @param args directory and number of needles
+     */
     public static void main(String[] args) throws IOException {
         Ticker ticker = Ticker.system();
         long start = ticker.nanos();

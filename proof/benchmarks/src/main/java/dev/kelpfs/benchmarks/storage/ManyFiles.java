@@ -18,17 +18,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Volumes with very many files of 16 bytes. The storage engine writes one of them; the others are copies of its files, which is what it
- * would write there too, but ten times as fast. Of the first volume each third file is deleted. Files are numbered from 0 over all volumes.
+ * Volumes with a very large number of 16-byte files. The storage engine writes one volume; the others are file-level
+ * copies of it, which gives the same result ten times faster. Every third file in the first volume is deleted. Files
+ * are numbered from 0 across all volumes.
  *
- * @param files number of files, those that are deleted included
+ * @param files number of files, including deleted ones
  */
 public record ManyFiles(Path directory, long files) {
     public static final int VOLUMES = 8;
     private static final int DATA_BYTES = 16;
     private static final int DELETED_SHARE = 3;
 
-    /** @param files is rounded down to a multiple of {@link #VOLUMES} */
+    /** Rounds {@code files} down to a multiple of {@link #VOLUMES}. */
     public ManyFiles {
         files = files / VOLUMES * VOLUMES;
     }
@@ -45,19 +46,23 @@ public record ManyFiles(Path directory, long files) {
         return number < perVolume() && number % DELETED_SHARE == 0;
     }
 
-    /** What {@link #fill} has stored under this number. */
+    /** Returns the content that {@link #fill} stores for this file number. */
     public byte[] content(long number) {
         long inVolume = number % perVolume();
         return ByteBuffer.allocate(DATA_BYTES).putLong(inVolume).putLong(~inVolume).array();
     }
 
-    /** Makes all volumes, synced. @return appends per second of the engine */
+    /**
+     * Creates and syncs all volumes.
+     *
+     * @return the engine's appends per second
+     */
     public double fill(Ticker ticker) throws IOException {
         try (OpenedStore store = OpenedStore.open(RealDisk.create(), directory, ticker)) {
             long start = ticker.nanos();
             append(store.create(VOLUMES));
             double rate = perVolume() / (ticker.since(start).toNanos() / 1e9);
-            // Frees the memory of its index, too.
+            // Also frees the volume's index memory.
             store.store().unmount(volume(VOLUMES - 1));
             for (int i = 0; i < VOLUMES - 1; i++) {
                 for (String ending : new String[] {".dat", ".idx", ".vif"}) {

@@ -24,14 +24,14 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** A store over one data directory, as a volume server opens it. */
+/** A store on one data directory, opened the same way as by a volume server. */
 record OpenedStore(Store store) implements AutoCloseable {
     static final long EPOCH_SECONDS = 1_700_000_000L;
     static final int MAX_VOLUMES = 1_000;
     static final Cookie COOKIE = new Cookie(0x5eed);
 
     static OpenedStore open(Disk disk, Path directory, Ticker ticker) throws IOException {
-        // A simple random generator is enough, because nothing here is security-relevant or concurrent.
+        // A simple random generator suffices, because nothing here is security-sensitive or concurrent.
         StoreEnvironment environment =
                 new StoreEnvironment(disk, InstantSource.system(), ticker, new SplittableRandom(EPOCH_SECONDS));
         DataDirectoryOptions data = new DataDirectoryOptions(

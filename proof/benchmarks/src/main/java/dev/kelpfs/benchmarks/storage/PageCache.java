@@ -8,16 +8,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Drops files from the memory of the kernel, so that they are read from the disk as after a start of the machine. */
+/** Evicts files from the page cache, so that they are read from disk as after a reboot. */
 public final class PageCache {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private PageCache() {}
 
     /**
-     * Drops the files of a directory with this ending, as far as they are synced. {@code dd} does that with {@code posix_fadvise}.
+     * Evicts the synced pages of all files in a directory that have this suffix. Uses {@code dd}, which calls
+     * {@code posix_fadvise}.
      *
-     * @throws IOException if that failed
+     * @throws IOException if eviction fails
      */
     public static void drop(Path directory, String ending) throws IOException, InterruptedException {
         List<Path> files;

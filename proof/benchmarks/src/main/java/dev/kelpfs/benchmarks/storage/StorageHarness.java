@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Measures the storage engine in rounds and prints one table. Stops with an error if an operation fails. */
+/** Benchmarks the storage engine in rounds and prints a results table. Aborts if any operation fails. */
 public final class StorageHarness {
     private static final double OPEN_SECONDS_AT_MOST = 3;
     private static final int ONE_VOLUME_AT_LEAST = 20;
     private static final int VOLUMES_AT_LEAST = 6;
-    /** For shorter syncs, sharing them gains little, so there is no requirement. */
+    /** Sync latency below which batching gains little, so no target applies. */
     private static final double SYNC_MILLIS_THAT_COUNT = 1;
 
     private final StorageOptions options;
@@ -30,7 +30,11 @@ public final class StorageHarness {
         this.ticker = ticker;
     }
 
-    /** @param args see {@code benchmarks/README.md} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args see {@code benchmarks/README.md}
+     */
     public static void main(String[] args) throws Exception {
         StorageOptions options;
         try {
@@ -43,7 +47,11 @@ public final class StorageHarness {
         System.out.println("\n" + run(options, Ticker.system()));
     }
 
-    /** Runs the measurements. @return the table with a title */
+    /**
+     * Runs the measurements.
+     *
+     * @return the results table with its title
+     */
     static String run(StorageOptions options, Ticker ticker) throws IOException, InterruptedException {
         return new StorageHarness(options, ticker).measure();
     }

@@ -6,15 +6,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The command line options of the storage harness.
+ * Command-line options for the storage harness.
  *
- * @param needles number of needles in the opened volume
+ * @param needles number of needles in the volume that is opened
  * @param rounds number of rounds; the table shows medians
  * @param seconds duration of one measurement
- * @param writers number of threads with synced writes
- * @param volumes number of volumes in the measurement with several
- * @param delay additional time of each sync, to simulate a slower disk
- * @param directory parent of the data directories, on the disk to be measured
+ * @param writers number of threads that issue durable writes
+ * @param volumes number of volumes in the multi-volume measurement
+ * @param delay latency added to each sync, to simulate a slower disk
+ * @param directory parent of the data directories, on the disk under test
  */
 record StorageOptions(
         int needles, int rounds, int seconds, int writers, int volumes, Duration delay, Path directory) {
@@ -36,7 +36,11 @@ record StorageOptions(
         }
     }
 
-    /** @throws IllegalArgumentException for anything unknown, with the reason */
+    /**
+     * Parses the command line.
+     *
+     * @throws IllegalArgumentException if an argument is invalid; the message gives the reason
+     */
     static StorageOptions parse(String... arguments) {
         Map<String, String> given = new HashMap<>();
         for (String argument : arguments) {

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
-/** Delays syncs by a configured time, and counts them. Safe for all threads. */
+/** Adds a configured delay to syncs, and counts them. Thread-safe. */
 final class SyncTimer {
     private final Ticker ticker;
     private final long delayNanos;
@@ -18,7 +18,7 @@ final class SyncTimer {
         this.delayNanos = delay.toNanos();
     }
 
-    /** The real sync. */
+    /** The underlying sync. */
     @FunctionalInterface
     interface Sync {
         void run() throws IOException;

@@ -1,6 +1,6 @@
 /**
- * Benchmarks of the storage engine with real files, without a server: {@code ./bench storage} prints one table. Start
- * at {@link dev.kelpfs.benchmarks.storage.StorageHarness}.
+ * Storage engine benchmarks on real files, without a server. {@code ./bench storage} prints the results table. Start at
+ * {@link dev.kelpfs.benchmarks.storage.StorageHarness}.
  */
 @NullMarked
 package dev.kelpfs.benchmarks.storage;

@@ -9,14 +9,18 @@ import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 
-/** The table {@code filemeta} of the section {@code cassandra2}; the session is shared by all clients. */
+/** Raw client for the {@code filemeta} table of the {@code cassandra2} store. All clients share one session. */
 final class BareCassandra implements BareClient {
     private final CqlSession session;
     private final PreparedStatement insert;
     private final PreparedStatement find;
     private final PreparedStatement list;
 
-    /** @param session in the keyspace with the table */
+    /**
+     * Prepares the statements.
+     *
+     * @param session a session in the table's keyspace
+     */
     BareCassandra(CqlSession session) {
         this.session = session;
         this.insert = session.prepare("INSERT INTO filemeta (dirhash, directory, name, meta) VALUES (?, ?, ?, ?) USING TTL 0");
@@ -30,7 +34,7 @@ final class BareCassandra implements BareClient {
             session.execute(bound(rows[0]));
             return;
         }
-        // Logged: the only way in which Cassandra writes rows of several partitions as a whole.
+        // A logged batch is the only way for Cassandra to write several partitions atomically.
         BatchStatementBuilder all = BatchStatement.builder(BatchType.LOGGED);
         for (Kept row : rows) all.addStatement(bound(row));
         session.execute(all.build());

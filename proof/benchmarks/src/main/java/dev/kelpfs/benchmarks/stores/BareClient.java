@@ -2,18 +2,18 @@ package dev.kelpfs.benchmarks.stores;
 
 import java.sql.SQLException;
 
-/** One client of a database that makes the plainest statements which keep and find names. Used by one thread at a time. */
+/** A raw database client that stores and finds entries with the simplest possible statements. Not thread-safe. */
 interface BareClient extends AutoCloseable {
-    /** One row that is kept. */
+    /** A stored row. */
     record Kept(String directory, String name, byte[] value) {}
 
-    /** Writes rows that were not there. They go to the database together, and several are written as a whole. */
+    /** Inserts new rows atomically, in one round trip. */
     void insert(Kept... rows) throws Exception;
 
-    /** @return the size of the value */
+    /** Reads a value and returns its size. */
     int find(String directory, String name) throws Exception;
 
-    /** @return how many names with their values were read from there on */
+    /** Reads a page of names with their values, and returns how many were read. */
     int list(String directory, String from, int most) throws Exception;
 
     @Override

@@ -11,7 +11,7 @@ import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Protocol.Command;
 
 
-/** A value by path, and a sorted set of names for each directory. */
+/** Stores a value per path, and a sorted set of names per directory. */
 final class BareRedis implements BareClient {
     private static final byte[] LAST = {'+'};
 
@@ -23,7 +23,7 @@ final class BareRedis implements BareClient {
 
     @Override
     public void insert(Kept... rows) {
-        // The driver's own transactions wait for an answer before the end; this one takes a single round trip.
+        // The driver's transaction API waits for a response before committing; this takes a single round trip.
         try (Pipeline all = redis.pipelined()) {
             if (rows.length > 1) all.sendCommand(new CommandArguments(Command.MULTI));
             for (Kept row : rows) {

@@ -5,7 +5,10 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** The table {@code filemeta} of the sections {@code postgres2} and {@code mysql2}, on a connection of its own. */
+/**
+ * Raw client for the {@code filemeta} table of the {@code postgres2} and {@code mysql2} stores, on a dedicated
+ * connection.
+ */
 final class BareSql implements BareClient {
     private final Connection connection;
     private final PreparedStatement insert;
@@ -34,7 +37,7 @@ final class BareSql implements BareClient {
 
     @Override
     public void insert(Kept... rows) throws SQLException {
-        // One statement is a transaction of its own.
+        // A single statement is an implicit transaction.
         PreparedStatement statement = rows.length == 1 ? insert : insertTwo;
         int next = 1;
         for (Kept row : rows) {

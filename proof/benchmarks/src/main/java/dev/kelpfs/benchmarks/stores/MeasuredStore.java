@@ -30,8 +30,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /**
- * The names of a filer in one database, and the bare driver of that database beside it. Each client has a directory of its own in both,
- * so nobody waits for another one's lock.
+ * A filer's metadata store on one database, alongside that database's raw driver. Each client has a separate directory
+ * in both, so there is no lock contention.
  */
 final class MeasuredStore implements AutoCloseable {
     private static final int PAGE = 100;
@@ -41,20 +41,24 @@ final class MeasuredStore implements AutoCloseable {
                     .setFid(FileId.newBuilder().setVolumeId(3).setFileKey(123_456).setCookie(789)))
             .build();
 
-    /** Calls a second. */
+    /** Calls per second. */
     record Rates(double inserts, double finds, double listings) {}
 
     private final EntryStore store;
     private final Namespace names;
     private final List<BareClient> bare;
     private final byte[] value = EntryCodec.encode(FILE);
-    /** As the filer writes them. */
+    /** A sample event, as the filer writes it. */
     private final byte[] event;
     private final AtomicLong events = new AtomicLong();
     private final int[] inserted;
     private final int[] bareInserted;
 
-    /** @param bare one for each client */
+    /**
+     * Opens the store.
+     *
+     * @param bare one raw client per benchmark client
+     */
     MeasuredStore(StoreSettings settings, List<BareClient> bare) throws IOException, NamespaceException {
         InstantSource clock = InstantSource.system();
         this.store = ExternalStore.open(
@@ -69,7 +73,7 @@ final class MeasuredStore implements AutoCloseable {
     }
 
 
-    /** The filer: files are created with the events that tell of them; reads go to the database, not to the filer's memory. */
+    /** Measures the filer. Creates write their change events too, and reads bypass the filer's cache. */
     Rates filer(StoreLoad load) throws Exception {
         List<EntryPath> directories = IntStream.range(0, bare.size()).mapToObj(client -> EntryPath.parse("/filer-" + client)).toList();
         double inserts = load.run(inserted, (client, number) ->
@@ -87,7 +91,11 @@ final class MeasuredStore implements AutoCloseable {
         return new Rates(inserts, finds, listings);
     }
 
-    /** The driver alone writes entries without events. @return entries a second */
+    /**
+     * Measures the raw driver writing entries without events.
+     *
+     * @return entries per second
+     */
     double bareEntries(StoreLoad load) throws Exception {
         return load.run(bareInserted, (client, number) -> bare.get(client).insert(entry(client, number)));
     }
@@ -96,7 +104,7 @@ final class MeasuredStore implements AutoCloseable {
         return new Kept("/bare-" + client, name(number), value);
     }
 
-    /** The driver alone, with the same rows. */
+    /** Measures the raw driver with the same rows as the filer. */
     Rates bare(StoreLoad load) throws Exception {
         double inserts = load.run(bareInserted, (client, number) -> bare.get(client).insert(entry(client, number),
                 new Kept("bare.events", HexFormat.of().toHexDigits(events.incrementAndGet()), event)));
@@ -109,7 +117,7 @@ final class MeasuredStore implements AutoCloseable {
         return new Rates(inserts, finds, listings);
     }
 
-    /** After how many names a full page is left, if there is one. */
+    /** Returns the number of start positions that leave a full page, but at least 1. */
     private static int from(int inserted) {
         return Math.max(1, inserted - PAGE);
     }

@@ -9,24 +9,28 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Calls a database by many clients at once, each of which waits for its answer before it calls again. */
+/** Closed-loop load on a database: many concurrent clients, each of which waits for a response before its next call. */
 record StoreLoad(int clients, Duration duration, Ticker ticker) {
-    /** One call of one client. */
+    /** One call by one client. */
     interface Call {
-        /** @param number rises from call to call of that client */
+        /**
+         * Performs the call.
+         *
+         * @param number sequence number, which increases with each call by this client
+         */
         void run(int client, int number) throws Exception;
     }
 
     /**
      * Runs the load.
      *
-     * @param next for each client the number to begin at; moved on
-     * @return calls a second
+     * @param next each client's next sequence number; advanced in place
+     * @return calls per second
      */
     double run(int[] next, Call call) throws Exception {
         LongAdder calls = new LongAdder();
         long start = ticker.nanos();
-        // Virtual threads, as a filer serves its requests.
+        // Use virtual threads, as a filer does for its requests.
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<?>> running = new ArrayList<>();
             for (int i = 0; i < clients; i++) {

@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import org.opentest4j.TestAbortedException;
 
-/** {@code ./bench stores}: names in real databases, against the bare driver in the same run. Prints one table. */
+/**
+ * {@code ./bench stores}: compares metadata stores on real databases with their raw drivers in the same run, and prints
+ * a results table.
+ */
 public final class StoresHarness {
     private static final double LEAST_SHARE = 0.8;
     private static final String KEYSPACE = "names";
@@ -33,7 +36,11 @@ public final class StoresHarness {
         this.options = options;
     }
 
-    /** @param args see {@link StoresOptions} */
+    /**
+     * Runs the benchmark.
+     *
+     * @param args see {@link StoresOptions}
+     */
     public static void main(String[] args) throws Exception {
         StoresOptions options;
         try {
@@ -102,9 +109,9 @@ public final class StoresHarness {
                 .build();
     }
 
-    /** Filer and driver in turns, so that a slow moment of the machine hurts both. The first round only warms up. */
+    /** Alternates between filer and driver, so that machine noise affects both. The first round is a warm-up. */
     private void measure(String database, StoreSettings settings, Clients clients) throws Exception {
-        // The filer makes the table that the statements of the driver are prepared for.
+        // Let the filer create the table against which the driver's statements are prepared.
         new MeasuredStore(settings, List.of()).close();
         List<BareClient> bare = new ArrayList<>();
         for (int i = 0; i < options.clients(); i++) bare.add(clients.connect());
@@ -113,7 +120,7 @@ public final class StoresHarness {
         List<MeasuredStore.Rates> driver = new ArrayList<>();
         List<Double> entries = new ArrayList<>();
         try (MeasuredStore store = new MeasuredStore(settings, bare)) {
-            // The JVM has much more to compile for a filer than for a driver.
+            // The filer needs much more JIT compilation than a driver.
             store.filer(new StoreLoad(options.clients(), WARM_UP, Ticker.system()));
             for (int round = 0; round <= options.rounds(); round++) {
                 MeasuredStore.Rates one = store.filer(load);

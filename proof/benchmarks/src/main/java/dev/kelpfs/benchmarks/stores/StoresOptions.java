@@ -4,18 +4,22 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The command line options of {@link StoresHarness}.
+ * Command-line options for {@link StoresHarness}.
  *
- * @param databases what is measured: some of {@link #ALL}
- * @param clients that call at the same time
- * @param duration of each load
+ * @param databases databases to benchmark: a subset of {@link #ALL}
+ * @param clients number of concurrent clients
+ * @param duration duration of each load run
  */
 record StoresOptions(List<String> databases, int clients, int rounds, Duration duration) {
     static final List<String> ALL = List.of("redis", "postgres", "mariadb", "cassandra");
     private static final String USAGE =
             "usage: bench stores [-only=redis,postgres,mariadb,cassandra] [-clients=64] [-rounds=3] [-seconds=3]";
 
-    /** @throws IllegalArgumentException for anything unknown, with the reason */
+    /**
+     * Parses the command line.
+     *
+     * @throws IllegalArgumentException if an argument is invalid; the message gives the reason
+     */
     static StoresOptions parse(String... arguments) {
         List<String> databases = ALL;
         int clients = 64;

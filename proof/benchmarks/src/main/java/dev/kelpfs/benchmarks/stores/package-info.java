@@ -1,6 +1,6 @@
 /**
- * What a filer makes of a database, against the bare driver of that database. Start at {@link
- * dev.kelpfs.benchmarks.stores.StoresHarness}.
+ * Compares a filer's throughput on a database with that of the database's raw driver. Start at
+ * {@link dev.kelpfs.benchmarks.stores.StoresHarness}.
  */
 @NullMarked
 package dev.kelpfs.benchmarks.stores;

@@ -9,13 +9,13 @@ import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
-/** Runs each benchmark once with little data, to check that it works. The results do not matter. */
+/** Smoke test that runs each benchmark once with minimal data. The results are ignored. */
 class JmhTest {
     private static final int BENCHMARKS = 11;
 
     @Test
     void everyBenchmarkRuns() throws Exception {
-        // Allows concurrent JMH runs, because the results do not matter.
+        // Allow concurrent JMH runs, because the results are ignored.
         System.setProperty("jmh.ignoreLock", "true");
         Collection<RunResult> results = new Runner(new OptionsBuilder()
                 .include(JmhTest.class.getPackageName())

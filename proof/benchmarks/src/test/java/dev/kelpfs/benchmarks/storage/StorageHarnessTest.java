@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the harness with little data, to check that it works. The results do not matter. */
+/** Smoke test that runs the harness with minimal data. The results are ignored. */
 @ExtendWith(TestDirectories.class)
 class StorageHarnessTest {
     @Test

@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A Cassandra server with one node. Its jars are in the directory given by the property {@code kelp.cassandra};
- * {@code real-databases} gets them. It needs Java 17. Clients may use TLS.
+ * A single-node Cassandra server. The {@code kelp.cassandra} property names the directory with its jars, which
+ * {@code real-databases} downloads. Requires Java 17. Clients may use TLS.
  */
 public final class CassandraServer implements DatabaseServer {
-    /** The start takes about 20 seconds of processor time, which is long on a busy machine. */
+    /** Startup takes about 20 seconds of CPU time, and much longer on a busy machine. */
     private static final int START_TIMEOUT_MINUTES = 5;
     private static final List<String> EXPORTS = List.of(
             "java.base/jdk.internal.misc", "java.base/jdk.internal.ref", "java.base/sun.nio.ch",
@@ -92,7 +92,7 @@ public final class CassandraServer implements DatabaseServer {
         this.process = start();
     }
 
-    /** Skips the test if its jars, or Java 17, are not there. */
+    /** Starts the server. Skips the test if its jars or Java 17 are missing. */
     public static CassandraServer start(Path directory) throws IOException, InterruptedException {
         String jars = System.getProperty("kelp.cassandra", "");
         if (jars.isEmpty()) {
@@ -103,7 +103,7 @@ public final class CassandraServer implements DatabaseServer {
         return new CassandraServer(java.orElseThrow(), Path.of(jars), directory);
     }
 
-    /** Prints the reason, too, as Maven reports nothing of tests that a class skips as a whole. */
+    /** Skips the test and also prints the reason, because Maven reports nothing when a whole class is skipped. */
     private static void skip(String reason) {
         System.out.println(reason);
         abort(reason);
@@ -126,7 +126,11 @@ public final class CassandraServer implements DatabaseServer {
         return Optional.empty();
     }
 
-    /** The certificate of the authority that the server's own is from. @param directory of the server */
+    /**
+     * Returns the path of the CA certificate that signed the server's certificate.
+     *
+     * @param directory the server's directory
+     */
     public static Path authority(Path directory) {
         return directory.resolve("authority.crt");
     }

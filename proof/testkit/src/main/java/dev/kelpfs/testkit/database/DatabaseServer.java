@@ -4,24 +4,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A real database server of this machine. */
+/** A real database server on this machine. */
 public interface DatabaseServer extends AutoCloseable {
-    /** Host and port for its clients. */
+    /** Returns the host and port for clients. */
     String address();
 
     /** Kills the process. */
     void kill() throws InterruptedException;
 
-    /** Makes it stand still, so that it takes requests and answers none, or go on. */
+    /** Suspends or resumes the server. While suspended, it accepts requests but does not respond. */
     void pause(boolean isPaused);
 
-    /** Kills the process, if it runs, and starts it with the same data. */
+    /** Kills the process if it is running, and restarts it with the same data. */
     void killAndStart() throws InterruptedException;
 
     @Override
     void close();
 
-    /** A program that is installed, wherever it is. */
+    /** Finds an installed executable by name. */
     static Optional<Path> program(String name) {
         for (String directory : (System.getenv("PATH") + ":/usr/sbin:/usr/local/bin").split(":")) {
             Path program = Path.of(directory, name);

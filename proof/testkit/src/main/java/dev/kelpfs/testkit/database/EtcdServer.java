@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A single etcd of this machine that keeps its data over restarts and takes requests of up to 10 MiB. */
+/** A local single-node etcd that keeps its data across restarts and accepts requests of up to 10 MiB. */
 public final class EtcdServer implements DatabaseServer {
     private final PortPair ports;
     private final ProcessPlan plan;
@@ -26,11 +26,11 @@ public final class EtcdServer implements DatabaseServer {
         this.process = start();
     }
 
-    /** Skips the test if none is installed. */
+    /** Starts the server. Skips the test if etcd is not installed. */
     public static EtcdServer start(Path directory) throws InterruptedException {
         Path program = DatabaseServer.program("etcd").orElseGet(() -> {
             String reason = "skipping etcd tests: etcd is not installed (Debian: apt install etcd-server)";
-            // Maven reports nothing of tests that a class skips as a whole.
+            // Maven reports nothing when a whole class is skipped.
             System.out.println(reason);
             return abort(reason);
         });

@@ -24,12 +24,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * What a filer needs of a {@link FilerStore}. To try a store of your own, extend this in its tests. Whoever passes keeps the names of a
- * filer; it does not show how the store behaves when its server is away.
+ * Contract tests for a {@link FilerStore}. To test a custom store, extend this class. A store that passes can hold a
+ * filer's metadata; the tests do not cover its behavior while the database is down.
  */
 @Timeout(300)
 public abstract class FilerStoreContract {
-    /** Names that databases fold, trim, escape or order in ways of their own. */
+    /** Names that databases tend to case-fold, trim, escape or sort in their own ways. */
     public static final List<String> DIFFICULT_NAMES = List.of(
             "a", "A", "a ", " a", "a\t", "a\n", "a.", "\u00e1", "a\u0301", "\u00df", "ss", "SS",
             "%", "_", "a%", "a_b", "a*b", "[a]", "'", "\"",
@@ -41,8 +41,8 @@ public abstract class FilerStoreContract {
     private FilerStore store;
 
     /**
-     * Opens the database that this test uses. Called once before each test, when it is empty; and again in the middle of some, after the
-     * store was closed: then all is there that was written.
+     * Opens the database under test. Called once before each test, on an empty database. Some tests close the store and
+     * call this again, after which all written data must still be present.
      */
     protected abstract FilerStore open() throws Exception;
 
@@ -167,7 +167,10 @@ public abstract class FilerStoreContract {
         assertArrayEquals(new byte[] {1}, store.value(new byte[] {7, 7}).orElseThrow());
     }
 
-    /** Two rows are always written together, so who reads the second one later never finds an older value there. */
+    /**
+     * Two rows are always written together, so a reader that reads one and then the other must never see an older value
+     * in the second.
+     */
     @Test
     void showsChangesAsAWholeWhileManyRead() throws Exception {
         assertTrue(store.mostTogether() >= 1);

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A Redis server of this machine that keeps its data over restarts. */
+/** A local Redis server that keeps its data across restarts. */
 public final class RedisServer implements DatabaseServer {
     private final PortPair port;
     private final ProcessPlan plan;
@@ -26,9 +26,9 @@ public final class RedisServer implements DatabaseServer {
     }
 
     /**
-     * Skips the test if none is installed.
+     * Starts the server. Skips the test if Redis is not installed.
      *
-     * @param options more of them, in the form of its command line
+     * @param options additional command-line options
      */
     public static RedisServer start(Path directory, String... options) throws InterruptedException {
         return new RedisServer(PortPair.reserve(), ProcessPlan.of("redis", directory, List.of(
@@ -36,7 +36,11 @@ public final class RedisServer implements DatabaseServer {
                 .withArguments(options));
     }
 
-    /** A sentinel, which watches servers. Skips the test if none is installed. @param configuration it changes this file */
+    /**
+     * Starts a Redis Sentinel. Skips the test if Redis is not installed.
+     *
+     * @param configuration the configuration file, which Sentinel rewrites
+     */
     public static RedisServer sentinel(Path configuration) throws InterruptedException {
         Path directory = requireNonNull(configuration.toAbsolutePath().getParent());
         return new RedisServer(PortPair.reserve(), ProcessPlan.of("sentinel", directory, List.of(
@@ -46,7 +50,7 @@ public final class RedisServer implements DatabaseServer {
     private static Path program() {
         return DatabaseServer.program("redis-server").or(() -> DatabaseServer.program("valkey-server")).orElseGet(() -> {
             String reason = "skipping Redis tests: redis-server is not installed (Debian: apt install redis-server)";
-            // Maven reports nothing of tests that a class skips as a whole.
+            // Maven reports nothing when a whole class is skipped.
             System.out.println(reason);
             return abort(reason);
         });

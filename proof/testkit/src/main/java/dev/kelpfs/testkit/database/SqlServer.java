@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** PostgreSQL or MariaDB as this machine has it installed. Its JDBC driver is on the class path of who uses this. */
+/** A locally installed PostgreSQL or MariaDB server. The caller must have the JDBC driver on the class path. */
 public final class SqlServer implements DatabaseServer {
     private static final int MAX_STARTS = 100;
     private static final Path POSTGRES = Path.of("/usr/lib/postgresql");
@@ -42,7 +42,7 @@ public final class SqlServer implements DatabaseServer {
         this.process = start();
     }
 
-    /** Skips the test if it is not installed. */
+    /** Starts PostgreSQL. Skips the test if it is not installed. */
     public static SqlServer postgres(Path directory) throws IOException, InterruptedException {
         List<Path> versions = new ArrayList<>();
         if (Files.isDirectory(POSTGRES)) {
@@ -54,7 +54,7 @@ public final class SqlServer implements DatabaseServer {
         Path bin = versions.getFirst();
         PortPair port = PortPair.reserve();
         Path data = directory.resolve("data");
-        // It refuses to run as root.
+        // PostgreSQL will not run as root.
         List<String> asUser = System.getProperty("user.name").equals("root")
                 ? List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups") : List.of();
         if (!asUser.isEmpty()) run(directory, List.of("chown", "postgres", directory.toString()));
@@ -63,7 +63,11 @@ public final class SqlServer implements DatabaseServer {
                 "-D", data.toString(), "-p", String.valueOf(port.http()), "-h", "127.0.0.1", "-k", directory.toString())));
     }
 
-    /** Skips the test if it is not installed. @param options more of them, in the form of its command line */
+    /**
+     * Starts MariaDB. Skips the test if it is not installed.
+     *
+     * @param options additional command-line options
+     */
     public static SqlServer mariadb(Path directory, String... options) throws IOException, InterruptedException {
         Path program = DatabaseServer.program("mariadbd").orElse(null);
         if (program == null) skip("skipping MariaDB tests: MariaDB is not installed (Debian: apt install mariadb-server)");
@@ -77,7 +81,7 @@ public final class SqlServer implements DatabaseServer {
                 .withArguments(options));
     }
 
-    /** Prints the reason, too, as Maven reports nothing of tests that a class skips as a whole. */
+    /** Skips the test and also prints the reason, because Maven reports nothing when a whole class is skipped. */
     private static void skip(String reason) {
         System.out.println(reason);
         abort(reason);
@@ -98,7 +102,11 @@ public final class SqlServer implements DatabaseServer {
         throw new IOException(command + " failed: " + Files.readString(log));
     }
 
-    /** Makes an empty database. @return the settings of a filer for it */
+    /**
+     * Creates an empty database.
+     *
+     * @return filer store settings for it
+     */
     public StoreSettings emptyDatabase() throws SQLException {
         String name = "place" + ++databases;
         try (Connection connection = connect("")) {
@@ -108,7 +116,7 @@ public final class SqlServer implements DatabaseServer {
                 "hostname", "127.0.0.1", "port", String.valueOf(port.http()), "username", user, "database", name));
     }
 
-    /** A connection to the database that was created last. */
+    /** Connects to the most recently created database. */
     public Connection connect() throws SQLException {
         return connect("place" + databases);
     }
@@ -125,7 +133,10 @@ public final class SqlServer implements DatabaseServer {
         }
     }
 
-    /** PostgreSQL refuses to start until the last process of a killed server has ended, so it is started again and again. */
+    /**
+     * Starts the server with retries, because PostgreSQL will not start until the last process of a killed server has
+     * exited.
+     */
     private ManagedProcess start() throws InterruptedException {
         for (int tries = 1; tries < MAX_STARTS; tries++) {
             ManagedProcess started = ManagedProcess.start(plan);

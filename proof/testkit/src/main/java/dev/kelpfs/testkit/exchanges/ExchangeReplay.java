@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 
 /**
- * Plays one recorded case: HTTP requests and gRPC calls with what must be answered. Texts like <code>${name}</code> stand for values that
- * earlier steps have saved; <code>${run}</code> differs in each run.
+ * Replays one recorded case: HTTP requests and gRPC calls with their expected responses. Placeholders such as
+ * <code>${name}</code> expand to values saved by earlier steps; <code>${run}</code> is unique to each run.
  */
 public final class ExchangeReplay {
     private static final Pattern NAME = Pattern.compile("\\$\\{(\\w+)}");
@@ -33,19 +33,19 @@ public final class ExchangeReplay {
     private final Map<String, Endpoint> servers;
     private final Map<String, String> names = new HashMap<>();
 
-    /** Calls one service by gRPC. */
+    /** Invokes methods of one gRPC service. */
     @FunctionalInterface
     public interface RpcCalls {
         /**
-         * Calls a method with JSON and returns its answer as JSON; streams are lists.
+         * Calls a method with a JSON request and returns the response as JSON. Streams are represented as arrays.
          *
-         * @param take ends a stream of answers after this many
-         * @throws CallFailed if the call was answered with an error
+         * @param take maximum number of responses to read from a stream
+         * @throws CallFailed if the call returned an error
          */
         JsonElement call(String method, JsonElement message, int take) throws Exception;
     }
 
-    /** An error as the answer to a call; the message has the form {@code NOT_FOUND: description}. */
+    /** An error status returned by a call. The message has the form {@code NOT_FOUND: description}. */
     public static final class CallFailed extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -54,9 +54,13 @@ public final class ExchangeReplay {
         }
     }
 
-    /** @param http {@code host:port} */
+    /**
+     * A server under test.
+     *
+     * @param http {@code host:port}
+     */
     public record Endpoint(String http, RpcCalls rpc) {
-        /** A server without gRPC. */
+        /** Returns an endpoint without gRPC. */
         public static Endpoint ofHttp(String address) {
             return new Endpoint(address, (method, message, take) -> {
                 throw new IllegalArgumentException("cannot call " + method + ": " + address + " has no gRPC endpoint");
@@ -69,7 +73,11 @@ public final class ExchangeReplay {
         names.put("run", run);
     }
 
-    /** @throws AssertionError if an answer differs from what was recorded */
+    /**
+     * Replays a case.
+     *
+     * @throws AssertionError if a response differs from the recording
+     */
     void play(JsonObject recorded) throws Exception {
         int number = 0;
         for (JsonElement step : recorded.getAsJsonArray("steps")) {
@@ -96,7 +104,7 @@ public final class ExchangeReplay {
     }
 
     private void play(JsonObject step, Ticker ticker) throws Exception {
-        // Some cases are about what has not happened after a while.
+        // Some cases check that something has still not happened after a delay.
         if (step.has("sleep")) Thread.sleep((long) (1000 * step.get("sleep").getAsDouble()));
         play(step, ticker, ticker.nanos());
     }
@@ -215,7 +223,7 @@ public final class ExchangeReplay {
         return found.getAsString();
     }
 
-    /** Saved values are put into the JSON of the step, so that they also stand in its expectations. */
+    /** Substitutes saved values into the step's JSON, including its expectations. */
     private String fill(String step) {
         return NAME.matcher(step).replaceAll(name -> {
             String json = new JsonPrimitive(names.getOrDefault(name.group(1), name.group())).toString();

@@ -8,14 +8,18 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Compares JSON with what is expected of it: objects may hold more, lists must have the same length, {@code {"matches": regex}} fits
- * text, {@code {"any": true}} everything, {@code {"absent": true}} wants no such member, and {@code {"items": [...]}} wants these items in
- * any order among others.
+ * Matches JSON against an expectation. Objects may have extra members, and arrays must have the same length. {@code
+ * {"matches": regex}} matches text, {@code {"any": true}} matches anything, {@code {"absent": true}} requires the
+ * member to be missing, and {@code {"items": [...]}} requires an array to contain these items in any order.
  */
 final class JsonExpectation {
     private JsonExpectation() {}
 
-    /** @throws AssertionError where they differ */
+    /**
+     * Checks a value against an expectation.
+     *
+     * @throws AssertionError at the first mismatch
+     */
     static void check(JsonElement expected, JsonElement found, String at) {
         switch (expected) {
             case JsonObject rule when isOnly(rule, "matches") -> matches(rule.get("matches").getAsString(), found, at);
@@ -48,7 +52,7 @@ final class JsonExpectation {
                     check(item, one, at);
                     return;
                 } catch (AssertionError other) {
-                    // Perhaps the next one.
+                    // Try the next item.
                 }
             }
         }

@@ -12,20 +12,28 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Sends requests just as they are written, one a connection, and reads answers without following or decoding anything. */
+/** Sends requests verbatim, one per connection, and reads responses without following redirects or decoding content. */
 public final class RawHttpClient {
     private static final int TIMEOUT_MILLIS = 60_000;
 
     private RawHttpClient() {}
 
-    /** @param headers names in lower case; several of one name are joined by a comma */
+    /**
+     * A raw response.
+     *
+     * @param headers headers by lowercase name; repeated headers are joined with commas
+     */
     public record RawResponse(int status, Map<String, String> headers, byte[] body) {
         public String text() {
             return new String(body, UTF_8);
         }
     }
 
-    /** @param address {@code host:port} */
+    /**
+     * Sends a request and returns the response.
+     *
+     * @param address {@code host:port}
+     */
     public static RawResponse send(String address, String method, String target, Map<String, String> headers, byte[] body)
             throws IOException {
         int colon = address.lastIndexOf(':');

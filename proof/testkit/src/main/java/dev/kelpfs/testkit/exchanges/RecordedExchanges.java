@@ -23,8 +23,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Makes a test of each recorded case in the resources {@code /exchanges/<file>.json}. Servers are added before the tests are made. For one
- * thread.
+ * Generates a test for each recorded case in the resources {@code /exchanges/<file>.json}. Servers must be added before
+ * the tests are generated. Not thread-safe.
  */
 public final class RecordedExchanges implements AutoCloseable {
     private static final int AT_ONCE = 4;
@@ -33,23 +33,31 @@ public final class RecordedExchanges implements AutoCloseable {
     private final Map<String, String> skipped = new HashMap<>();
     private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
 
-    /** A part of a test. */
+    /** A test body. */
     @FunctionalInterface
     private interface Work {
         void run() throws Exception;
     }
 
-    /** @param name by which cases call the server */
+    /**
+     * Registers a server.
+     *
+     * @param name the name by which cases refer to it
+     */
     public void add(String name, Endpoint server) {
         servers.put(name, server);
     }
 
-    /** Skips a case. @param caseName its file and name, as {@code file: name} */
+    /**
+     * Skips a case.
+     *
+     * @param caseName its file and name, in the form {@code file: name}
+     */
     public void skip(String caseName, String reason) {
         skipped.put(caseName, reason);
     }
 
-    /** Cases that do not disturb each other; some of them are played at the same time. */
+    /** Returns tests for independent cases, which are replayed concurrently. */
     public Stream<DynamicTest> sideBySide(List<String> files) throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         for (String file : files) {
@@ -61,7 +69,7 @@ public final class RecordedExchanges implements AutoCloseable {
         return tests.stream();
     }
 
-    /** Cases that are played one after another. */
+    /** Returns tests for cases that are replayed sequentially. */
     public Stream<DynamicTest> oneByOne(String file) throws IOException {
         return cases(file).stream().map(recorded -> test(file, recorded, () -> play(recorded)));
     }

@@ -1,5 +1,6 @@
 /**
- * Plays recorded exchanges with a server again and compares its answers. Start at {@link dev.kelpfs.testkit.exchanges.RecordedExchanges}.
+ * Replays recorded exchanges against a server and compares the responses. Start at
+ * {@link dev.kelpfs.testkit.exchanges.RecordedExchanges}.
  */
 @NullMarked
 package dev.kelpfs.testkit.exchanges;

@@ -29,15 +29,15 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The calls of OpenBao's transit engine that gateways make, with its answers: keys with versions, which never leave it, tokens of an
- * AppRole that can end, and a seal. Safe for all threads.
+ * A fake of the OpenBao transit engine calls that gateways use. Supports versioned keys that never leave the server,
+ * revocable AppRole tokens, and sealing. Thread-safe.
  */
 public final class TransitServer implements AutoCloseable {
     private static final int NONCE_BYTES = 12;
 
     private final SecureRandom random = new SecureRandom();
     private final HttpServer server;
-    /** The versions of each key, the first at index 0. */
+    /** Versions of each key, oldest first. */
     private final Map<String, List<byte[]>> keys = new ConcurrentHashMap<>();
     private final Set<String> tokens = ConcurrentHashMap.newKeySet();
     private final List<String> given = new CopyOnWriteArrayList<>();
@@ -45,7 +45,7 @@ public final class TransitServer implements AutoCloseable {
     private final AtomicInteger refusals = new AtomicInteger();
     private final Map<String, Integer> leastVersions = new ConcurrentHashMap<>();
 
-    /** An answer that is no success. */
+    /** An error response. */
     private static final class Refused extends Exception {
         private static final long serialVersionUID = 1L;
         private final int status;
@@ -56,7 +56,11 @@ public final class TransitServer implements AutoCloseable {
         }
     }
 
-    /** @param names of its keys; those that begin with {@code secret} may not be used */
+    /**
+     * Starts the server.
+     *
+     * @param names names of its keys; access to those that start with {@code secret} is denied
+     */
     public TransitServer(String... names) throws IOException {
         for (String name : names) rotate(name);
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -65,54 +69,54 @@ public final class TransitServer implements AutoCloseable {
         server.start();
     }
 
-    /** What an operator would write into {@code security.toml}, as variables of the environment. */
+    /** Returns the {@code security.toml} settings for this server, as environment variables. */
     public Map<String, String> settings() {
         return Map.of(
                 "WEED_KMS_DEFAULT_PROVIDER", "bao", "WEED_KMS_PROVIDERS_BAO_TYPE", "openbao",
                 "WEED_KMS_PROVIDERS_BAO_ADDRESS", "http://127.0.0.1:" + server.getAddress().getPort(),
                 "WEED_KMS_PROVIDERS_BAO_ROLE_ID", "kelp", "WEED_KMS_PROVIDERS_BAO_SECRET_ID", "open sesame",
-                // A busy machine is no reason for a test to fail.
+                // Use a long timeout, so that tests do not fail on a busy machine.
                 "WEED_KMS_PROVIDERS_BAO_REQUEST_TIMEOUT", "60");
     }
 
-    /** Adds a version to a key, or makes the key. */
+    /** Adds a version to a key, creating the key if necessary. */
     public void rotate(String name) {
         byte[] key = new byte[32];
         random.nextBytes(key);
         keys.computeIfAbsent(name, unknown -> new CopyOnWriteArrayList<>()).add(key);
     }
 
-    /** Deletes a key with all its versions, for good. */
+    /** Permanently deletes a key and all its versions. */
     public void delete(String name) {
         keys.remove(name);
     }
 
-    /** Refuses to open what older versions of a key have encrypted. */
+    /** Rejects decryption of data that was encrypted with an older key version. */
     public void refuseVersionsBelow(String name, int version) {
         leastVersions.put(name, version);
     }
 
-    /** Seals it for this number of calls. */
+    /** Seals the server for this many calls. */
     public void seal(int count) {
         refusals.set(count);
     }
 
-    /** Makes all that logged in do it again. */
+    /** Revokes all tokens, forcing clients to log in again. */
     public void endTokens() {
         tokens.clear();
     }
 
-    /** The data keys that were made, in Base64. */
+    /** Returns the generated data keys, in Base64. */
     public List<String> keysInPlain() {
         return List.copyOf(given);
     }
 
-    /** How many calls used a key. */
+    /** Returns the number of calls that used a key. */
     public int calls() {
         return calls.get();
     }
 
-    /** Encrypts by the latest version of a key. */
+    /** Encrypts with the latest version of a key. */
     public String encrypt(String name, byte[] plain) throws GeneralSecurityException {
         List<byte[]> versions = requireNonNull(keys.get(name));
         byte[] nonce = new byte[NONCE_BYTES];

@@ -1,4 +1,4 @@
-/** A key management service that runs in the test, and fails as real ones do. */
+/** An in-process key management service for tests, with realistic failure modes. */
 @NullMarked
 package dev.kelpfs.testkit.kms;
 

@@ -1,16 +1,19 @@
 package dev.kelpfs.testkit.net;
 
-/** What a proxy does with the bytes of one direction. */
+/** How a proxy treats traffic in one direction. */
 public enum Flow {
-    /** Bytes go through. */
+    /** Bytes are forwarded. */
     PASS,
 
-    /** Bytes wait, as in a network that loses every packet for a while: nothing is lost once {@link #PASS} returns. */
+    /**
+     * Bytes are held, as if the network temporarily lost every packet. Nothing is lost once the flow returns to
+     * {@link #PASS}.
+     */
     STALL,
 
     /**
-     * Bytes are dropped while the connection looks healthy to the sender. A stream must have no gap, so a connection
-     * that lost bytes is reset as soon as it would pass bytes again.
+     * Bytes are dropped while the connection looks healthy to the sender. A TCP stream cannot have gaps, so a
+     * connection that lost bytes is reset as soon as it would forward data again.
      */
     DROP
 }

@@ -4,12 +4,11 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Controls one direction of a proxy; the pump threads of all connections ask it before they forward bytes. */
+/** Controls one direction of a proxy. Each connection's pump thread consults it before forwarding bytes. */
 final class Gate {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
-    /** Guarded by lock. */
     @GuardedBy("lock")
     private Flow flow = Flow.PASS;
 
@@ -23,7 +22,11 @@ final class Gate {
         }
     }
 
-    /** Waits while the direction is stalled. @return {@link Flow#PASS} or {@link Flow#DROP} */
+    /**
+     * Blocks while the direction is stalled.
+     *
+     * @return {@link Flow#PASS} or {@link Flow#DROP}
+     */
     Flow awaitDecision() throws InterruptedException {
         lock.lock();
         try {

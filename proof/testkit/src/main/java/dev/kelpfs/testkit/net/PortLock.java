@@ -15,11 +15,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** A locked file that reserves a port among all tests on this machine; the kernel releases the lock when the process ends. */
+/** A file lock that reserves a port across all tests on this machine. The kernel releases it when the process exits. */
 final class PortLock implements AutoCloseable {
     /**
-     * Files that this process has locked. Checked before a file is opened, because closing a second channel of a file
-     * would release the lock of the first one.
+     * Files that this process has locked. Checked before opening a file, because closing a second channel to it would
+     * release the first channel's lock.
      */
     private static final Set<Path> OURS = ConcurrentHashMap.newKeySet();
 
@@ -31,7 +31,7 @@ final class PortLock implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** {@code <temporary directory>/kelp-ports}, made on first use, open to all users. */
+    /** Returns {@code <temporary directory>/kelp-ports}, creating it on first use with access for all users. */
     static Path sharedDirectory() {
         Path directory = Path.of(System.getProperty("java.io.tmpdir"), "kelp-ports");
         try {
@@ -56,19 +56,19 @@ final class PortLock implements AutoCloseable {
                 return Optional.of(new PortLock(file, channel));
             }
         } catch (IOException | OverlappingFileLockException notOurs) {
-            // The file belongs to another user, so the next port is tried.
+            // The file belongs to another user; the caller tries the next port.
         }
         closeQuietly(channel);
         OURS.remove(file);
         return Optional.empty();
     }
 
-    /** The file stays, and the next one to need the port may be another user. */
+    /** Makes the file world-writable, because it outlives the lock and another user may need the port next. */
     private static void openToAll(Path file) {
         try {
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));
         } catch (IOException notOurs) {
-            // Its owner has done this.
+            // Its owner has already done so.
         }
     }
 

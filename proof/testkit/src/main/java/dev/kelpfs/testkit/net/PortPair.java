@@ -10,9 +10,9 @@ import java.security.SecureRandom;
 import java.util.Optional;
 
 /**
- * Two free ports with the distance that all servers expect: HTTP at {@code p}, gRPC at {@code p + 10000}. Both lie
- * below the range from which the kernel takes the ports of outgoing connections, and locked files keep them away from
- * other tests, also of other processes, until {@link #close()}.
+ * Two free ports at the offset that all servers expect: HTTP on {@code p} and gRPC on {@code p + 10000}. Both are below
+ * the kernel's ephemeral port range. File locks keep other tests, including those in other processes, from using them
+ * until {@link #close()}.
  */
 public final class PortPair implements AutoCloseable {
     private static final int FIRST = 10_000;
@@ -31,9 +31,9 @@ public final class PortPair implements AutoCloseable {
     }
 
     /**
-     * Reserves a pair that is free on all addresses of this machine right now.
+     * Reserves a pair that is currently free on all local addresses.
      *
-     * @throws IllegalStateException if none was found
+     * @throws IllegalStateException if none is found
      */
     public static PortPair reserve() {
         Path locks = PortLock.sharedDirectory();
@@ -57,17 +57,17 @@ public final class PortPair implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Port for HTTP. */
+    /** Returns the HTTP port. */
     public int http() {
         return http;
     }
 
-    /** Port for gRPC: {@link #http()} + 10000. */
+    /** Returns the gRPC port: {@link #http()} + 10000. */
     public int grpc() {
         return http + DISTANCE;
     }
 
-    /** Releases the ports; servers on them should have stopped. */
+    /** Releases the ports. Any servers using them should already be stopped. */
     @Override
     public void close() {
         grpcLock.close();
@@ -80,8 +80,8 @@ public final class PortPair implements AutoCloseable {
     }
 
     /**
-     * Binding the wildcard address fails if any address has a listener; IPv6 is tested separately, because it may be
-     * bound alone.
+     * Returns whether a port is free. Binding the wildcard address fails if any address has a listener; IPv6 is tested
+     * separately because it can be bound independently.
      */
     private static boolean isFree(int port) {
         try {

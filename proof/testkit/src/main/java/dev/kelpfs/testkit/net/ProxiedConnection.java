@@ -5,7 +5,7 @@ import java.net.Socket;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** One connection through a proxy: two sockets, and a thread for each direction that forwards the bytes. */
+/** One proxied connection: two sockets and a forwarding thread for each direction. */
 final class ProxiedConnection {
     private static final int BUFFER_BYTES = 16 * 1024;
 
@@ -36,17 +36,17 @@ final class ProxiedConnection {
         onClosed.accept(this);
     }
 
-    /** Closes a socket with a reset (RST) instead of an orderly end (FIN). */
+    /** Closes a socket with a reset (RST) instead of an orderly shutdown (FIN). */
     static void abort(Socket socket) {
         try {
             socket.setSoLinger(true, 0);
         } catch (IOException alreadyClosed) {
-            // The socket is closed already.
+            // The socket is already closed.
         }
         try {
             socket.close();
         } catch (IOException alreadyClosed) {
-            // As above.
+            // The socket is already closed.
         }
     }
 
@@ -58,8 +58,7 @@ final class ProxiedConnection {
                 int n = from.getInputStream().read(buffer);
                 Flow flow = gate.awaitDecision();
                 if (flow == Flow.DROP) {
-                    // While bytes are dropped, the end of the stream is dropped too; the connection stays open until it
-                    // is reset.
+                    // While dropping, end of stream is dropped too; the connection stays open until it is reset.
                     if (n < 0) return;
                     bytesLost = true;
                 } else if (bytesLost) {
@@ -86,7 +85,7 @@ final class ProxiedConnection {
             sender.close();
             receiver.close();
         } catch (IOException alreadyClosed) {
-            // Both ends know that the connection has ended.
+            // Both ends already know that the connection is closed.
         }
         onClosed.accept(this);
     }

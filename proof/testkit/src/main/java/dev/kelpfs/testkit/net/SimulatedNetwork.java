@@ -16,13 +16,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Simulates several machines on this one, and a network between them that can fail in each direction separately.
+ * Simulates several machines on one host, connected by a network that can fail independently in each direction.
  *
- * <p>Machine n calls itself {@code m<n>} and has the address {@code 127.0.2.<n>}. It reaches machine k at
- * {@code 127.1.<n>.<k>}, where a proxy listens, which so knows sender and receiver; ports are the same.
- * {@link #javaOption} puts a Java process on a machine by giving it a hosts file of its own. Needs no privileges, but
- * Linux, where all of 127.0.0.0/8 is local. Programs outside of the network, such as tests, can always reach all
- * machines by {@link #reach}. Safe for all threads.
+ * <p>Machine n is named {@code m<n>} and has the address {@code 127.0.2.<n>}. It reaches machine k on the same ports at
+ * {@code 127.1.<n>.<k>}, where a proxy listens; the address tells the proxy both sender and receiver.
+ * {@link #javaOption} places a Java process on a machine by giving it a dedicated hosts file. No privileges are needed,
+ * but Linux is, because it treats all of 127.0.0.0/8 as local. Clients outside the network, such as tests, can always
+ * reach every machine through {@link #reach}. Thread-safe.
  */
 public final class SimulatedNetwork implements AutoCloseable {
     private static final int MAX_MACHINES = 250;
@@ -32,10 +32,9 @@ public final class SimulatedNetwork implements AutoCloseable {
 
     private final Path directory;
     private final int machines;
-    /** Ports of the machines that have joined. Guarded by this. */
+    /** Ports of the machines that have joined. */
     @GuardedBy("this")
     private final Map<Integer, List<Integer>> joined = new HashMap<>();
-    /** Guarded by this. */
     @GuardedBy("this")
     private final List<Link> links = new ArrayList<>();
 
@@ -47,8 +46,10 @@ public final class SimulatedNetwork implements AutoCloseable {
     }
 
     /**
-     * @param directory takes the hosts files; must exist
-     * @param machines maximum number of machines, 1 to 250; each knows the names of all from the start
+     * Creates a network.
+     *
+     * @param directory existing directory for the hosts files
+     * @param machines maximum number of machines, 1 to 250; all their names resolve from the start
      */
     public SimulatedNetwork(Path directory, int machines) {
         if (machines < 1 || machines > MAX_MACHINES) {
@@ -63,31 +64,35 @@ public final class SimulatedNetwork implements AutoCloseable {
         }
     }
 
-    /** Host name of a machine. */
+    /** Returns a machine's host name. */
     public static String name(int machine) {
         return "m" + machine;
     }
 
-    /** JVM option that puts a process on a machine, which must have joined. */
+    /** Returns the JVM option that places a process on a machine, which must have joined. */
     public String javaOption(int machine) {
         return HOSTS_OPTION + hostsFile(name(machine));
     }
 
-    /** The same for a process outside of the network, which can always reach all machines. */
+    /** Like {@link #javaOption}, but for a process outside the network, which can always reach every machine. */
     public String javaOptionOutside() {
         return HOSTS_OPTION + hostsFile(OUTSIDE);
     }
 
     /**
-     * Translates an address such as {@code m2:8080/3,01637037d6} for programs outside of the network. Text that does
-     * not start with the name and a port of a machine is returned unchanged.
+     * Translates an address such as {@code m2:8080/3,01637037d6} for clients outside the network. Text that does not
+     * start with a machine name and port is returned unchanged.
      */
     public static String reach(String hostAndRest) {
         Matcher name = NAME.matcher(hostAndRest);
         return name.find() ? address(Integer.parseInt(name.group(1))) + hostAndRest.substring(name.end() - 1) : hostAndRest;
     }
 
-    /** Connects a machine with all that have joined. @param ports on which it listens or will listen */
+    /**
+     * Connects a machine to all machines that have already joined.
+     *
+     * @param ports the ports on which it listens or will listen
+     */
     public synchronized void join(int machine, List<Integer> ports) throws IOException {
         if (machine < 1 || machine > machines) throw new IllegalArgumentException("machine must be between 1 and " + machines);
         if (joined.containsKey(machine)) throw new IllegalArgumentException(name(machine) + " has already joined");
@@ -99,14 +104,14 @@ public final class SimulatedNetwork implements AutoCloseable {
         joined.put(machine, List.copyOf(ports));
     }
 
-    /** Removes a machine for good: resets its connections and refuses new ones. */
+    /** Permanently removes a machine: resets its connections and refuses new ones. */
     public synchronized void leave(int machine) {
         joined.remove(machine);
         links.stream().filter(link -> link.affects(machine)).forEach(link -> link.proxy.close());
         links.removeIf(link -> link.affects(machine));
     }
 
-    /** Sets what happens to all bytes that one machine sends to another, whichever side opened the connection. */
+    /** Sets the flow for all traffic from one machine to another, regardless of which side opened the connection. */
     public void send(int from, int to, Flow flow) {
         apply(link -> link.sender == from && link.receiver == to, proxy -> proxy.toReceiver(flow));
         apply(link -> link.sender == to && link.receiver == from, proxy -> proxy.toSender(flow));
@@ -121,14 +126,17 @@ public final class SimulatedNetwork implements AutoCloseable {
     }
 
     /**
-     * Sets whether the process of a machine is running. If not, its ports refuse connections, as they would without
-     * proxies. Open connections stay open.
+     * Sets whether a machine's process is running. If it is not, its ports refuse connections, as they would without
+     * proxies. Open connections are unaffected.
      */
     public void listening(int machine, boolean there) {
         apply(link -> link.receiver == machine, there ? SimulatedNetwork::accept : TcpProxy::refuseNew);
     }
 
-    /** Repairs all faults; all machines listen again. Connections that have lost bytes are reset as soon as new bytes come. */
+    /**
+     * Clears all faults, so that all machines listen again. Connections that lost bytes are reset as soon as new data
+     * arrives.
+     */
     public void heal() {
         apply(_ -> true, proxy -> {
             proxy.setBoth(Flow.PASS);
@@ -157,7 +165,11 @@ public final class SimulatedNetwork implements AutoCloseable {
         return directory.resolve("hosts-" + of);
     }
 
-    /** @param self number of the machine; 0 for outside */
+    /**
+     * Returns the content of a hosts file.
+     *
+     * @param self the machine number; 0 for outside the network
+     */
     private String hosts(int self) {
         StringBuilder lines = new StringBuilder("127.0.0.1 localhost\n");
         for (int machine = 1; machine <= machines; machine++) {

@@ -2,7 +2,7 @@ package dev.kelpfs.testkit.net;
 
 import java.util.function.IntFunction;
 
-/** Kinds of slow clients of a volume server. */
+/** Slow-client behaviors for testing a volume server. */
 public enum SlowClientBehavior {
     HEADS,
     SMALL_UPLOADS,
@@ -13,10 +13,12 @@ public enum SlowClientBehavior {
     PACKED_DOWNLOADS;
 
     /**
-     * What each client sends first.
+     * Returns each client's initial request.
      *
-     * @param stored id of a file of 100 KB, {@code large} of one of megabytes, {@code packed} of one that is stored compressed
-     * @param free first of the assigned ids, one for each client
+     * @param stored id of a 100 KB file
+     * @param large id of a multi-megabyte file
+     * @param compressed id of a file that is stored compressed
+     * @param free the first of the assigned ids, one per client
      */
     public IntFunction<SlowClients.Opening> opening(String stored, String large, String packed, String free) {
         return switch (this) {

@@ -18,24 +18,24 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 
 /**
- * Opens many connections that send a given text as fast as the server accepts it, then one byte every second, and never
- * read. One thread serves all. Safe for several threads.
+ * Opens many connections that send an initial request as fast as the server accepts it, then trickle one byte per
+ * second, and never read. One thread serves all connections. Thread-safe.
  */
 public final class SlowClients implements AutoCloseable {
     private static final Duration DRIP = Duration.ofSeconds(1);
     private static final int RECEIVE_BYTES = 4 << 10;
 
     /**
-     * What a client sends first.
+     * The initial data that a client sends.
      *
-     * @param head text, ASCII
-     * @param moreBytes number of zero bytes after it
+     * @param head ASCII text
+     * @param moreBytes number of zero bytes that follow it
      */
     public record Opening(String head, long moreBytes) {}
 
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(64 << 10).asReadOnlyBuffer();
 
-    /** What one client still has to send. */
+    /** Data that a client has yet to send. */
     private static final class Rest {
         private final ByteBuffer head;
         private long moreBytes;
@@ -71,10 +71,10 @@ public final class SlowClients implements AutoCloseable {
     }
 
     /**
-     * Starts to connect; returns at once.
+     * Starts connecting and returns immediately.
      *
-     * @param opening what each client sends first
-     * @param drip the byte that it then sends every second; 0 for none
+     * @param opening supplies each client's initial data
+     * @param drip the byte that each client then sends every second; 0 for none
      */
     public static SlowClients open(InetSocketAddress server, int count, IntFunction<Opening> opening, char drip) throws IOException {
         SlowClients clients = new SlowClients(Selector.open(), (byte) drip);
@@ -82,8 +82,8 @@ public final class SlowClients implements AutoCloseable {
             for (int i = 0; i < count; i++) {
                 SocketChannel channel = SocketChannel.open();
                 clients.channels.add(channel);
-                // The smallest receive buffer that the system allows, so that the server notices soon that the client
-                // does not read.
+                // Use the smallest receive buffer that the system allows, so that the server quickly notices that the
+                // client is not reading.
                 channel.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BYTES);
                 channel.configureBlocking(false);
                 Rest first = new Rest(opening.apply(i));
@@ -98,12 +98,12 @@ public final class SlowClients implements AutoCloseable {
         return clients;
     }
 
-    /** Number of connections that have sent something. */
+    /** Returns the number of connections that have sent data. */
     public int begun() {
         return begun.get();
     }
 
-    /** Number of connections that the server has closed, or that failed. */
+    /** Returns the number of connections that failed or were closed by the server. */
     public int ended() {
         return ended.get();
     }
@@ -158,7 +158,7 @@ public final class SlowClients implements AutoCloseable {
         try {
             key.channel().close();
         } catch (IOException alreadyBroken) {
-            // The connection is closed in any case.
+            // The connection is closed either way.
         }
     }
 

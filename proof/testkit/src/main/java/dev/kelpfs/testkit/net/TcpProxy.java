@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A TCP proxy between two named parties that simulates network faults. One proxy carries the connections that
- * {@code sender} opens to {@code receiver}; a partition needs two, one for each direction. Every method may be called
- * by any thread at any time; connections run on virtual threads of their own.
+ * {@code sender} opens to {@code receiver}; a partition needs two, one per direction. Thread-safe. Connections run on
+ * dedicated virtual threads.
  */
 public final class TcpProxy implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 2_000;
@@ -32,7 +32,7 @@ public final class TcpProxy implements AutoCloseable {
     private final AtomicLong accepted = new AtomicLong();
     private final AtomicLong cuts = new AtomicLong();
 
-    /** Null while connections are refused. Guarded by this. */
+    /** Null while connections are refused. */
     @GuardedBy("this")
     private @Nullable Listener listener;
 
@@ -44,11 +44,11 @@ public final class TcpProxy implements AutoCloseable {
     }
 
     /**
-     * Starts to listen and forwards all bytes.
+     * Starts listening and forwarding all traffic.
      *
      * @param sender name of the side that connects to this proxy, for messages
      * @param receiver name of the side that listens at {@code target}
-     * @param listen where to listen; port 0 takes any
+     * @param listen the listen address; port 0 selects any free port
      */
     public static TcpProxy start(String sender, String receiver, InetSocketAddress listen, InetSocketAddress target)
             throws IOException {
@@ -60,42 +60,42 @@ public final class TcpProxy implements AutoCloseable {
         return proxy;
     }
 
-    /** Name of the side that opens connections. */
+    /** Returns the name of the side that opens connections. */
     public String sender() {
         return sender;
     }
 
-    /** Name of the side that accepts them. */
+    /** Returns the name of the side that accepts connections. */
     public String receiver() {
         return receiver;
     }
 
-    /** The address to which {@link #sender()} connects. */
+    /** Returns the address to which {@link #sender()} connects. */
     public InetSocketAddress address() {
         return listen;
     }
 
-    /** Number of connections accepted since the start. */
+    /** Returns the total number of accepted connections. */
     public long acceptedConnections() {
         return accepted.get();
     }
 
-    /** Number of open connections. */
+    /** Returns the number of open connections. */
     public int openConnections() {
         return connections.size();
     }
 
-    /** Sets what happens to bytes from the sender, on all connections, including later ones. */
+    /** Sets the flow from the sender, for both current and future connections. */
     public void toReceiver(Flow flow) {
         toReceiver.set(flow);
     }
 
-    /** Sets what happens to bytes from the receiver. */
+    /** Sets the flow from the receiver. */
     public void toSender(Flow flow) {
         toSender.set(flow);
     }
 
-    /** Sets both directions. */
+    /** Sets the flow in both directions. */
     public void setBoth(Flow flow) {
         toReceiver.set(flow);
         toSender.set(flow);
@@ -107,14 +107,14 @@ public final class TcpProxy implements AutoCloseable {
         connections.forEach(ProxiedConnection::reset);
     }
 
-    /** Refuses new connections (ECONNREFUSED); open ones continue. */
+    /** Refuses new connections (ECONNREFUSED). Open ones are unaffected. */
     public synchronized void refuseNew() {
         if (listener == null) return;
         listener.close();
         listener = null;
     }
 
-    /** Accepts connections again, at the same address. */
+    /** Resumes accepting connections at the same address. */
     public synchronized void acceptNew() throws IOException {
         if (listener == null) listener = acceptFrom(bind(listen));
     }

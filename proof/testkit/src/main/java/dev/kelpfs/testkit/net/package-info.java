@@ -1,7 +1,7 @@
 /**
- * The network of a test: {@link dev.kelpfs.testkit.net.PortPair ports} that nobody else takes, a
- * {@link dev.kelpfs.testkit.net.TcpProxy proxy} that cuts, stalls and drops on command, and
- * {@link dev.kelpfs.testkit.net.SimulatedNetwork machines} made of names and proxies. Loopback only.
+ * Network utilities for tests: exclusively reserved {@link dev.kelpfs.testkit.net.PortPair ports}, a
+ * {@link dev.kelpfs.testkit.net.TcpProxy proxy} that resets, stalls and drops traffic on demand, and
+ * {@link dev.kelpfs.testkit.net.SimulatedNetwork simulated machines} built from host names and proxies. Loopback only.
  */
 @NullMarked
 package dev.kelpfs.testkit.net;

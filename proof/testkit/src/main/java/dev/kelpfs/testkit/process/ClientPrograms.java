@@ -31,7 +31,9 @@ public record ClientPrograms(TestDirectory work, Map<String, String> environment
         return work.path();
     }
 
-    /** @param out what the program printed, errors included */
+    /**
+     * @param out what the program printed, errors included
+     */
     public record Ended(int code, String out) {}
 
     public Ended run(String... command) throws IOException, InterruptedException {

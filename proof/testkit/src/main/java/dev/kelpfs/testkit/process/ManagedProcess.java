@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * A running process. {@link #close()} and the end of this JVM kill it at once, so that no test leaves a process behind.
- * Safe for use by several threads.
+ * A running process. It is killed immediately on {@link #close()} or JVM exit, so that no test leaks a process.
+ * Thread-safe.
  */
 public final class ManagedProcess implements AutoCloseable {
     private static final Duration KILL_LIMIT = Await.LONGEST;
@@ -33,7 +33,7 @@ public final class ManagedProcess implements AutoCloseable {
         this.log = log;
     }
 
-    /** Starts the plan; its standard input is empty. */
+    /** Starts a process from a plan, with empty standard input. */
     public static ManagedProcess start(ProcessPlan plan) {
         ProcessBuilder builder = new ProcessBuilder(plan.command())
                 .directory(plan.directory().toFile())
@@ -52,60 +52,72 @@ public final class ManagedProcess implements AutoCloseable {
         }
     }
 
-    /** The plan that was started. */
+    /** Returns the plan that was started. */
     public ProcessPlan plan() {
         return plan;
     }
 
-    /** Id of the process; that of the program itself if a script ended in {@code exec}. */
+    /** Returns the process id. If a script ended with {@code exec}, this is the id of the executed binary. */
     public long pid() {
         return process.pid();
     }
 
-    /** Whether the process exists; true also while it is suspended by SIGSTOP. */
+    /** Returns whether the process exists, including while it is suspended by SIGSTOP. */
     public boolean isAlive() {
         return process.isAlive();
     }
 
-    /** The output since this start. */
+    /** Returns the output since this start. */
     public ProcessLog log() {
         return log;
     }
 
-    /** Current memory and processor time. @throws IOException if it has exited */
+    /**
+     * Returns current memory use and CPU time.
+     *
+     * @throws IOException if the process has exited
+     */
     public ProcessStatus status() throws IOException {
         return ProcessStatus.read(pid());
     }
 
-    /** Sends a signal. @throws IllegalStateException if it has exited */
+    /**
+     * Sends a signal.
+     *
+     * @throws IllegalStateException if the process has exited
+     */
     public void signal(Signal signal) {
         if (!isAlive()) throw new IllegalStateException(describe("cannot send SIG" + signal));
         signal.send(pid());
     }
 
-    /** The same to it and all processes that it has started. */
+    /** Sends a signal to the process and all its descendants. */
     public void signalAll(Signal signal) {
         process.descendants().forEach(child -> signal.send(child.pid()));
         signal(signal);
     }
 
-    /** Sends SIGKILL and waits until the process has ended; data not yet written to the kernel is lost. */
+    /** Sends SIGKILL and waits for the process to exit. Data not yet written to the kernel is lost. */
     public void kill() throws InterruptedException {
         killTree(process);
         awaitExit(KILL_LIMIT);
     }
 
-    /** Sends SIGTERM and waits for the end. @return the exit code */
+    /**
+     * Sends SIGTERM and waits for the process to exit.
+     *
+     * @return the exit code
+     */
     public int stop(Duration limit) throws InterruptedException {
         signal(Signal.TERM);
         return awaitExit(limit);
     }
 
     /**
-     * Waits for the process to end by itself.
+     * Waits for the process to exit.
      *
-     * @return its exit code; 128 + number of the signal if one ended it
-     * @throws AssertionError if it still runs after {@code limit}
+     * @return the exit code, or 128 plus the signal number if it was killed by a signal
+     * @throws AssertionError if it is still running after {@code timeout}
      */
     public int awaitExit(Duration limit) throws InterruptedException {
         if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -114,13 +126,17 @@ public final class ManagedProcess implements AutoCloseable {
         return process.exitValue();
     }
 
-    /** Waits for a log line since this start that contains the pattern. @return that line */
+    /**
+     * Waits for a log line since this start that matches the pattern.
+     *
+     * @return the matching line
+     */
     public String awaitLine(Pattern pattern, Duration limit) throws InterruptedException {
         awaitUntil("the log contains " + pattern, limit, () -> log.find(pattern).isPresent());
         return log.find(pattern).orElseThrow();
     }
 
-    /** Waits for a condition, and fails at once, with the end of the log, if the process ends before it holds. */
+    /** Waits for a condition. Fails immediately, with the tail of the log, if the process exits first. */
     public void awaitUntil(String what, Duration limit, Callable<Boolean> condition) throws InterruptedException {
         boolean[] held = new boolean[1];
         try {

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Reads the log file of a process, from its end at the start of the process. Lines stay on disk; only the tail is read
- * into memory.
+ * Reads the part of a log file that was written since the process started. The log is streamed from disk; only the tail
+ * is held in memory.
  */
 public final class ProcessLog {
     private static final int TAIL_BYTES = 4096;
@@ -39,11 +39,11 @@ public final class ProcessLog {
         }
     }
 
-    /** The first line that contains the pattern. */
+    /** Returns the first line that contains a match for the pattern. */
     public Optional<String> find(Pattern pattern) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             channel.position(startOffset);
-            // The process may be in the middle of a character.
+            // The process may have written only part of a multi-byte character.
             CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder()
                     .onMalformedInput(CodingErrorAction.REPLACE).onUnmappableCharacter(CodingErrorAction.REPLACE);
             BufferedReader lines = new BufferedReader(Channels.newReader(channel, decoder, -1));
@@ -56,7 +56,7 @@ public final class ProcessLog {
         }
     }
 
-    /** The last 4 KiB at most. */
+    /** Returns up to the last 4 KiB of the log. */
     public String tail() {
         try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
             long from = Math.max(startOffset, in.length() - TAIL_BYTES);

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A command to run, with its directory, environment and log. Immutable; each {@code with} method returns a changed
- * copy.
+ * A command to run, with its working directory, environment and log file. Immutable; each {@code with} method returns a
+ * modified copy.
  *
- * @param name of the process in messages, such as "volume-2"
- * @param command program and arguments
- * @param environment variables in addition to those of this process
- * @param directory working directory
- * @param log file that takes standard output and standard error; appended to, so that it survives restarts
+ * @param name process name for messages, such as "volume-2"
+ * @param command the executable and its arguments
+ * @param environment variables to set in addition to this process's environment
+ * @param directory the working directory
+ * @param log file that receives standard output and standard error; opened for append, so it survives restarts
  */
 public record ProcessPlan(String name, List<String> command, Map<String, String> environment, Path directory, Path log) {
     public ProcessPlan {
@@ -23,7 +23,7 @@ public record ProcessPlan(String name, List<String> command, Map<String, String>
         environment = Map.copyOf(environment);
     }
 
-    /** A plan that logs to {@code <directory>/<name>.log}. */
+    /** Returns a plan that logs to {@code <directory>/<name>.log}. */
     public static ProcessPlan of(String name, Path directory, List<String> command) {
         return new ProcessPlan(name, command, Map.of(), directory, directory.resolve(name + ".log"));
     }

@@ -6,20 +6,24 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * The status of a process from {@code /proc}.
+ * A process's resource usage, read from {@code /proc}.
  *
- * @param residentBytes memory in use now (VmRSS)
- * @param peakResidentBytes maximum of that so far (VmHWM)
- * @param processorTime user and system time of all threads since the start
+ * @param residentBytes current resident memory (VmRSS)
+ * @param peakResidentBytes peak resident memory (VmHWM)
+ * @param cpuTime total user and system time of all threads
  */
 public record ProcessStatus(long residentBytes, long peakResidentBytes, Duration processorTime) {
-    /** Linux reports processor time in hundredths of a second. */
+    /** Linux reports CPU time in hundredths of a second. */
     private static final long MILLIS_PER_TICK = 10;
 
     private static final int USER_TIME_FIELD = 11;
     private static final int SYSTEM_TIME_FIELD = 12;
 
-    /** @throws IOException if the process is gone */
+    /**
+     * Reads the status of a process.
+     *
+     * @throws IOException if the process has exited
+     */
     public static ProcessStatus read(long pid) throws IOException {
         Path directory = Path.of("/proc", Long.toString(pid));
         long resident = -1;
@@ -30,7 +34,7 @@ public record ProcessStatus(long residentBytes, long peakResidentBytes, Duration
         }
         if (resident < 0 || peak < 0) throw new IOException("process " + pid + " has exited: no memory statistics in " + directory);
         String stat = Files.readString(directory.resolve("stat"));
-        // The process name in parentheses may contain spaces, so fields are counted after it.
+        // The parenthesized process name may contain spaces, so count fields from its end.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
         long ticks = Long.parseLong(fields[USER_TIME_FIELD]) + Long.parseLong(fields[SYSTEM_TIME_FIELD]);
         return new ProcessStatus(resident, peak, Duration.ofMillis(ticks * MILLIS_PER_TICK));

@@ -5,11 +5,11 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
-/** Signals of Linux, with their numbers there. */
+/** Linux signals and their numbers. */
 public enum Signal {
     HUP(1), INT(2), QUIT(3), KILL(9), TERM(15), CONT(18), STOP(19);
 
-    @SuppressWarnings("restricted") // kill(2) takes two numbers and touches no memory
+    @SuppressWarnings("restricted") // kill(2) takes two integers and accesses no memory
     private static final MethodHandle KILL_CALL = Linker.nativeLinker().downcallHandle(
             Linker.nativeLinker().defaultLookup().findOrThrow("kill"),
             FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
@@ -20,7 +20,11 @@ public enum Signal {
         this.number = number;
     }
 
-    /** @throws IllegalStateException if there is no such process or it is not ours */
+    /**
+     * Sends this signal to a process.
+     *
+     * @throws IllegalStateException if the process does not exist or permission is denied
+     */
     void send(long pid) {
         int result;
         try {

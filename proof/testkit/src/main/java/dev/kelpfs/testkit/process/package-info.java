@@ -1,7 +1,7 @@
 /**
- * Real processes under a test's control: {@link dev.kelpfs.testkit.process.ProcessPlan} says what to run,
- * {@link dev.kelpfs.testkit.process.ManagedProcess} runs it, stops or kills it, and reads its log and its use of memory
- * and processor. Linux only, as it sends signals and reads {@code /proc}.
+ * Real processes under a test's control. {@link dev.kelpfs.testkit.process.ProcessPlan} describes what to run;
+ * {@link dev.kelpfs.testkit.process.ManagedProcess} starts, stops or kills it, and reads its log and its memory and CPU
+ * usage. Linux only, because it sends signals and reads {@code /proc}.
  */
 @NullMarked
 package dev.kelpfs.testkit.process;

@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Writes DER elements for certificates: a tag, a length and the content. */
+/** Encodes DER elements for certificates: tag, length and content. */
 final class Der {
     private static final int LONG_FORM = 0x80;
 
@@ -17,7 +17,7 @@ final class Der {
         if (length < LONG_FORM) {
             out.write(length);
         } else {
-            // The length must use as few bytes as possible: Java re-encodes the certificate to check its signature.
+            // The length must be minimally encoded, because Java re-encodes the certificate to verify its signature.
             out.write(LONG_FORM | (length > 0xff ? 2 : 1));
             if (length > 0xff) out.write(length >> 8);
             out.write(length);
@@ -34,7 +34,11 @@ final class Der {
         return element(0x04, content);
     }
 
-    /** @param encoded the arcs as they are written, without tag and length */
+    /**
+     * Encodes an object identifier.
+     *
+     * @param encoded the already encoded arcs, without tag and length
+     */
     static byte[] objectId(int... encoded) {
         byte[] content = new byte[encoded.length];
         for (int i = 0; i < encoded.length; i++) content[i] = (byte) encoded[i];

@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * A certificate authority for tests that issues certificates in a few milliseconds, without a tool or a library. They
- * are valid from 2020 to 2049 for {@code localhost} and the loopback addresses.
+ * A test certificate authority that issues certificates in a few milliseconds, without external tools or libraries.
+ * They are valid from 2020 to 2049 for {@code localhost} and the loopback addresses.
  */
 public final class TestAuthority {
     private static final byte[] ECDSA_WITH_SHA256 = Der.sequence(Der.objectId(0x2a, 0x86, 0x48, 0xce, 0x3d, 0x04, 0x03, 0x02));
@@ -33,9 +33,9 @@ public final class TestAuthority {
     private static final int EXTENSIONS = 0xa3;
 
     /**
-     * An issued certificate and its key, in PEM form.
+     * An issued certificate and its private key, in PEM format.
      *
-     * @param key in PKCS #8 form
+     * @param key the key in PKCS #8 format
      */
     public record Issued(String certificate, String key, KeyPair pair) {
         /** Writes {@code <name>.crt} and {@code <name>.key}. */
@@ -56,22 +56,22 @@ public final class TestAuthority {
         this.certificate = sign(name, pair.getPublic(), Der.sequence(BASIC_CONSTRAINTS, TRUE, Der.octets(Der.sequence(TRUE))));
     }
 
-    /** An authority with a key on the curve P-256. */
+    /** Creates an authority with a P-256 key. */
     public static TestAuthority named(String commonName) {
         return new TestAuthority(commonName, ellipticPair());
     }
 
-    /** Its own certificate, in PEM form. */
+    /** Returns the CA certificate in PEM format. */
     public String certificate() {
         return certificate;
     }
 
-    /** A certificate with a new key on the curve P-256. */
+    /** Issues a certificate with a new P-256 key. */
     public Issued issue(String commonName) {
         return issue(commonName, ellipticPair());
     }
 
-    /** A certificate for a key of the caller. */
+    /** Issues a certificate for the given key pair. */
     public Issued issue(String commonName, KeyPair keys) {
         byte[] names;
         try {
@@ -93,7 +93,7 @@ public final class TestAuthority {
                 + "\n-----END " + label + "-----\n";
     }
 
-    /** A key pair of the given kind and size, such as RSA and 2048. */
+    /** Generates a key pair with the given algorithm and size, such as RSA and 2048. */
     public static KeyPair pair(String algorithm, int bits) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);

@@ -1,4 +1,4 @@
-/** Certificates made while a test runs. Start at {@link dev.kelpfs.testkit.tls.TestAuthority}. */
+/** Certificates generated at test time. Start at {@link dev.kelpfs.testkit.tls.TestAuthority}. */
 @NullMarked
 package dev.kelpfs.testkit.tls;
 

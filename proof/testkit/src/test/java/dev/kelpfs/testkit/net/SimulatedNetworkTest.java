@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Machine 1 talks to machine 2; the test opens the sockets that their processes would open. */
+/** Tests traffic from machine 1 to machine 2. The test opens the sockets that their processes would open. */
 @ExtendWith(TestDirectories.class)
 class SimulatedNetworkTest {
     private static final int LIMIT_MILLIS = 60_000;
@@ -119,8 +119,8 @@ class SimulatedNetworkTest {
     }
 
     /**
-     * Waits and checks that no byte comes. On a slow machine the wait may be too short; then the test can pass wrongly
-     * but never fail wrongly.
+     * Asserts that no byte arrives within a short wait. On a slow machine the wait may be too short, which can cause a
+     * false pass but never a false failure.
      */
     private static void assertSilent(Socket socket) throws IOException {
         socket.setSoTimeout(SILENCE_MILLIS);

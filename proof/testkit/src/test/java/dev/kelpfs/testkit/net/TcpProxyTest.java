@@ -23,7 +23,7 @@ class TcpProxyTest {
     private static final Duration LIMIT = Await.LONGEST;
     private static final InetAddress HERE = InetAddress.getLoopbackAddress();
 
-    /** A port reserved for this test, because no other process may take it while the proxy refuses connections. */
+    /** Reserved for this test so that no other process can bind the port while the proxy refuses connections. */
     private PortPair port;
     private ServerSocket echo;
     private TcpProxy proxy;
@@ -112,7 +112,10 @@ class TcpProxyTest {
         }
     }
 
-    /** False if the proxy was so slow that it read what was to be dropped only when everything passed again. */
+    /**
+     * Returns whether the stream is reset after dropped bytes. Returns false if the proxy was so slow that it read
+     * those bytes only after forwarding had resumed.
+     */
     private boolean isResetBehindAHole() throws IOException {
         try (Socket socket = connect()) {
             proxy.toReceiver(Flow.DROP);
@@ -147,8 +150,8 @@ class TcpProxyTest {
     }
 
     /**
-     * Waits and checks that no byte comes. On a slow machine the wait may be too short; then the test can pass wrongly
-     * but never fail wrongly.
+     * Asserts that no byte arrives within a short wait. On a slow machine the wait may be too short, which can cause a
+     * false pass but never a false failure.
      */
     private static void assertSilent(Socket socket) throws IOException {
         socket.setSoTimeout(100);

@@ -99,7 +99,10 @@ class ManagedProcessTest {
         Await.until("the child has exited", LIMIT, () -> hasEnded(child));
     }
 
-    /** In a container whose first process waits for nobody, an orphan that has ended stays as a zombie. */
+    /**
+     * Returns whether the process has exited. In a container whose init process does not reap orphans, it remains a
+     * zombie.
+     */
     private static boolean hasEnded(long pid) throws IOException {
         try {
             return state(pid) == 'Z';

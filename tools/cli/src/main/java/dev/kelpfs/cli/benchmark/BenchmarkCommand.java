@@ -18,7 +18,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code weed benchmark}. Source: docs/protocol/command-line.md, weed benchmark. */
+/** The {@code weed benchmark} command. Source: docs/protocol/command-line.md, weed benchmark. */
 public final class BenchmarkCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             ClusterFlags.MASTER,
@@ -105,7 +105,7 @@ public final class BenchmarkCommand implements Command {
         }
         ClientOptions options = ClusterFlags.options(invocation, tool, invocation.flags().text("master")).withChunksOf(0);
         try (KelpClient kelp = KelpClient.connect(options)) {
-            // Waits until a master answers.
+            // Wait until a master responds.
             kelp.settings();
             if (plan.write()) reports.add(new WritePhase(plan, kelp, new PhaseRun(invocation, tool, plan, form)).run());
             if (plan.read()) reports.add(new ReadPhase(plan, kelp, new PhaseRun(invocation, tool, plan, form)).run());

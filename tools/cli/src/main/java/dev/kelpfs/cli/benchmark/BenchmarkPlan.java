@@ -9,11 +9,11 @@ import dev.kelpfs.flags.FlagValues;
 import java.nio.file.Path;
 
 /**
- * Settings of one benchmark run.
+ * Settings for one benchmark run.
  *
- * @param requests files to write, and files to read
- * @param fileBytes minimum size of a file; 0 to 63 bytes are added
- * @param list file for the written ids, one on each line
+ * @param requests number of files to write, and to read
+ * @param fileBytes minimum file size; 0 to 63 bytes are added
+ * @param list file that receives the written ids, one per line
  */
 record BenchmarkPlan(
         int concurrency, long requests, int fileBytes, Path list, int deletePercent, boolean write, boolean read,
@@ -36,7 +36,7 @@ record BenchmarkPlan(
                 ClusterFlags.placement(invocation), flags.isOn("debug"));
     }
 
-    /** The file of ids. */
+    /** Returns the path of the id list. */
     static Path list(Invocation invocation) {
         String list = invocation.flags().text("list");
         return list.isEmpty() ? invocation.context().temporaryDirectory().resolve("benchmark_list.txt") : LocalPath.of(list);

@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Records the latencies of requests in tenths of a millisecond: a histogram up to one second, and a list of the longer
- * ones. Safe for all threads. Source: docs/protocol/command-line.md, weed benchmark.
+ * Records request latencies with a resolution of 0.1 ms, in a histogram up to one second and in an overflow list beyond
+ * that. Thread-safe. Source: docs/protocol/command-line.md, weed benchmark.
  */
 final class Latencies {
     static final int[] PERCENTS = {50, 66, 75, 80, 90, 95, 98, 99, 100};
@@ -15,7 +15,6 @@ final class Latencies {
     private static final long NANOS_PER_BUCKET = 100_000;
     private static final double BUCKETS_PER_MILLI = 10;
 
-    // All guarded by this.
     @GuardedBy("this")
     private final long[] buckets = new long[BUCKETS];
     @GuardedBy("this")
@@ -33,7 +32,7 @@ final class Latencies {
     @GuardedBy("this")
     private long max;
 
-    /** In milliseconds. */
+    /** Latency statistics in milliseconds. */
     record Summary(double min, double average, double max, double deviation, Map<Integer, Double> percentiles) {}
 
     synchronized void add(long nanos) {
@@ -71,7 +70,7 @@ final class Latencies {
         return found;
     }
 
-    /** The latency of the request with this rank, the shortest first. */
+    /** Returns the latency with this rank, in ascending order. */
     @GuardedBy("this")
     private long valueAt(long rank, long[] tail) {
         long countSoFar = 0;

@@ -3,7 +3,7 @@ package dev.kelpfs.cli.benchmark;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counters of a running phase. Safe for all threads. */
+/** Counters for a running phase. Thread-safe. */
 final class PhaseCounters {
     final Latencies latencies = new Latencies();
     private final AtomicLong total;
@@ -15,7 +15,7 @@ final class PhaseCounters {
         this.total = new AtomicLong(requests);
     }
 
-    /** Adds one request to the planned number. */
+    /** Increments the planned number of requests. */
     void addPlanned() {
         total.incrementAndGet();
     }
@@ -26,7 +26,7 @@ final class PhaseCounters {
         bytes.add(transferredBytes);
     }
 
-    /** Counts a request that is not measured. */
+    /** Counts a request whose latency is not recorded. */
     void completedUnmeasured() {
         completed.increment();
     }

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The report of one phase, in SeaweedFS's form or as JSON. Pure.
+ * The report for one phase, in SeaweedFS's format or as JSON. Has no side effects.
  *
  * @param title {@code Writing Benchmark} or {@code Randomly Reading Benchmark}
  */
@@ -14,12 +14,12 @@ record PhaseReport(
         String title, int concurrency, double seconds, long completed, long failed, long bytes, Latencies.Summary latencies) {
     private static final double KIB = 1024;
 
-    /** The first line of the report. */
+    /** Returns the report's heading. */
     static String heading(String title) {
         return "\n------------ " + title + " ----------";
     }
 
-    /** The line that is printed each second; rates are since the previous line. */
+    /** Returns the progress line that is printed every second. Rates cover the time since the previous line. */
     static String rateLine(long completed, long total, double perSecond, double bytesPerSecond) {
         double percent = total == 0 ? 100 : completed * 100.0 / total;
         return String.format(Locale.ROOT, "Completed %d of %d requests, %3.1f%% %3.1f/s %3.1fMB/s",

@@ -17,7 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Runs the workers of one phase, prints the progress every second and a report at the end. Used once, by one thread. */
+/**
+ * Runs the workers for one phase, printing progress every second and a report at the end. Single-use and not
+ * thread-safe.
+ */
 final class PhaseRun {
     private static final int MAX_FAILURES_PRINTED = 100;
     private static final double NANOS_PER_SECOND = 1e9;
@@ -37,7 +40,7 @@ final class PhaseRun {
         this.form = form;
     }
 
-    /** The work of one thread, until nothing is left to do. */
+    /** The body of one worker thread, which runs until no work is left. */
     @FunctionalInterface
     interface Worker {
         void work() throws IOException, InterruptedException;
@@ -47,13 +50,13 @@ final class PhaseRun {
         return context;
     }
 
-    /** Counts a failure, and prints the first ones. For any thread. */
+    /** Counts a failure, and prints it if it is one of the first. Thread-safe. */
     void failed(String what, IOException reason) {
         failuresSeen.increment();
         if (failuresSeen.sum() <= MAX_FAILURES_PRINTED) tool.say(what + " failed: " + reason.getMessage());
     }
 
-    /** Prints an id if the flags ask for that. For any thread. */
+    /** Prints an id if the flags request it. Thread-safe. */
     void seen(String id) {
         if (plan.showIds()) context.err().println(id);
     }
@@ -111,7 +114,10 @@ final class PhaseRun {
         }
     }
 
-    /** The lines are part of the text report, which scripts read; with JSON, a terminal shows the progress instead. */
+    /**
+     * Reports progress. In text mode the lines are part of the report, which scripts parse; in JSON mode progress is
+     * shown on the terminal instead.
+     */
     private void report(Progress progress, String line, long completed) {
         if (form == OutputForm.TEXT) context.out().println(line);
         else progress.counted(completed);

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
 /**
- * Reads the files of a list, at random or each once in order. Used once. Source: docs/protocol/command-line.md, weed
- * benchmark.
+ * Reads the files in a list, either at random or once each in order. Single-use. Source: docs/protocol/command-line.md,
+ * weed benchmark.
  */
 final class ReadPhase {
     private static final String TITLE = "Randomly Reading Benchmark";

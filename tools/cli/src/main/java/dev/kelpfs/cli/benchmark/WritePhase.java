@@ -18,12 +18,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
 /**
- * Writes files, each under an id of its own; a share of them is deleted a second later and not added to the list. Used
- * once. Source: docs/protocol/command-line.md, weed benchmark.
+ * Writes files, each under a new id. A percentage of them is deleted one second later and left off the list.
+ * Single-use. Source: docs/protocol/command-line.md, weed benchmark.
  */
 final class WritePhase {
     private static final String TITLE = "Writing Benchmark";
-    /** A type that no server compresses. */
+    /** A MIME type that servers do not compress. */
     private static final String MIME = "image/bench";
     private static final int MAX_MORE_BYTES = 64;
     private static final int PERCENT = 100;
@@ -122,7 +122,7 @@ final class WritePhase {
         }
     }
 
-    /** A file to delete at a given time. Compared by time only, so the order is not consistent with equals. */
+    /** A file that is scheduled for deletion. Ordered by time only, so the ordering is inconsistent with equals. */
     private record PendingDelete(FileId id, long atNanos, WritePhase phase) implements Delayed {
         @Override
         public long getDelay(TimeUnit unit) {

@@ -1,5 +1,5 @@
 /**
- * The sub-command {@code benchmark}: a write and a read load like SeaweedFS's, with SeaweedFS's report. Start at
+ * The {@code benchmark} subcommand: the same write and read load as SeaweedFS's, with the same report format. Start at
  * {@link dev.kelpfs.cli.benchmark.BenchmarkCommand}. Source: docs/protocol/command-line.md, weed benchmark.
  */
 @NullMarked

@@ -20,11 +20,11 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Saves names and volumes of a cluster that is in use. Used once, by one thread. */
+/** Backs up the metadata and volumes of a live cluster. Single-use and not thread-safe. */
 final class ClusterBackup {
-    /** A volume that is coded, decoded or moved while it is copied is found at the second try. */
+    /** A volume that is erasure-coded, decoded or moved during the copy is found on the second attempt. */
     private static final int TRIES = 2;
-    /** Files that are replaced while their data is copied are looked up again so often. */
+    /** Maximum number of times to re-read files that are replaced while their data is being copied. */
     private static final int MOST_REVISIONS = 5;
 
     private final SavedCluster saved;
@@ -36,8 +36,10 @@ final class ClusterBackup {
     private long copiedBytes;
 
     /**
-     * @param say prints a message for people
-     * @param progress begins to show some work, by its name and that of what is counted
+     * Creates a backup run.
+     *
+     * @param log prints a message for the operator
+     * @param progress starts a progress display, given the task name and the unit being counted
      */
     ClusterBackup(
             SavedCluster saved, FilerClient filer, ClusterVolumes servers, ShardBackup shards, Consumer<String> say,
@@ -50,7 +52,11 @@ final class ClusterBackup {
         this.progress = progress;
     }
 
-    /** @param isComplete whether a restore brings back everything */
+    /**
+     * Result of a backup run.
+     *
+     * @param isComplete whether a restore would recover everything
+     */
     record Report(long names, int volumes, long copiedBytes, boolean isComplete) {}
 
     Report run() throws IOException {
@@ -68,7 +74,7 @@ final class ClusterBackup {
         if (!failed.isEmpty()) {
             say.accept("failed to save these volumes, so the backup lacks data written to them since the last run: " + failed);
         }
-        // A master forgets the volumes of a server that is away, and right after its own start it knows none.
+        // A master forgets the volumes of an offline server, and knows no volumes right after it starts.
         Set<Long> away = new TreeSet<>(names.volumes());
         away.removeAll(present);
         if (!away.isEmpty()) {
@@ -76,22 +82,23 @@ final class ClusterBackup {
         }
         int copied = present.size() - failed.size();
         if (copied == 0 && !(failed.isEmpty() && away.isEmpty())) {
-            // The names of the last backup fit only the volumes of the last backup: what was replaced since is deleted in new copies.
+            // The previous backup's metadata matches only its own volumes: data replaced since then is deleted in newer
+            // copies.
             say.accept("no volume was saved; keeping the previous backup");
             return new Report(names.count(), copied, copiedBytes, false);
         }
         present.removeAll(failed);
         boolean isWhole = revise(present);
         saved.complete();
-        // Masters of SeaweedFS say of volumes that their servers are away just what they say of deleted ones.
+        // SeaweedFS masters do not distinguish volumes on offline servers from deleted volumes.
         if (!cluster.isEmpty()) deleteUnneeded(names.volumes());
         return new Report(names.count(), copied, copiedBytes, failed.isEmpty() && away.isEmpty() && isWhole);
     }
 
     /**
-     * Deletes the copies of volumes that the cluster has deleted.
+     * Deletes the backups of volumes that the cluster has deleted.
      *
-     * @param named volumes that files need; if the cluster has lost one, the copy is all that is left
+     * @param referenced volumes that files reference; if the cluster has lost one, the backup is the only copy left
      */
     private void deleteUnneeded(Set<Long> named) {
         Set<Long> absent = saved.volumes().volumes().stream().map(copy -> copy.name().id().value()).collect(Collectors.toSet());
@@ -109,7 +116,11 @@ final class ClusterBackup {
         }
     }
 
-    /** Saves volumes, plain or coded. @return those that could not be saved */
+    /**
+     * Saves volumes, whether regular or erasure-coded.
+     *
+     * @return the volumes that could not be saved
+     */
     private Set<Long> save(Set<Long> volumes) throws IOException {
         Set<Long> open = new TreeSet<>(volumes);
         try (Progress shown = progress.apply("saving volumes", "volumes").of(volumes.size(), 0)) {
@@ -162,7 +173,12 @@ final class ClusterBackup {
         return VolumeId.parse(Long.toString(number));
     }
 
-    /** Looks up again what was changed meanwhile. @param volumes that were saved @return whether the backup has the data of all names */
+    /**
+     * Re-reads entries that changed during the backup.
+     *
+     * @param volumes the volumes that have been saved
+     * @return whether the backup has the data for all entries
+     */
     private boolean revise(Set<Long> volumes) throws IOException {
         Revision revision = saved.names().revise(filer, volumes);
         Set<Long> failed = new TreeSet<>();
@@ -170,7 +186,7 @@ final class ClusterBackup {
             volumes.addAll(revision.newVolumes());
             failed.removeAll(revision.newVolumes());
             failed.addAll(save(revision.newVolumes()));
-            // Names with data in these are not looked up again, so that only this set tells that it is missing.
+            // Entries with data in these volumes are not re-read, so only this set records that their data is missing.
             volumes.removeAll(failed);
             revision = saved.names().revise(filer, volumes);
         }

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** {@code weed cluster.backup}. */
+/** The {@code weed cluster.backup} command. */
 public final class ClusterBackupCommand implements Command {
     static final Flag DIRECTORY = Flag.text("dir", "", "backup directory");
     static final Flag FILER = Flag.text("filer", "localhost:8888", "filer address");

@@ -29,9 +29,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Brings a saved cluster back: checks everything, then sends the volumes, then creates the names. Used once, by one thread. */
+/**
+ * Restores a cluster backup: validates it, uploads the volumes, then recreates the metadata. Single-use and not
+ * thread-safe.
+ */
 final class ClusterRestore {
-    /** Directories that filers and gateways make by themselves. Files in them are replaced. */
+    /** Directories that filers and gateways create automatically. Files in them are overwritten. */
     private static final Set<String> OWN_DIRECTORIES = Set.of("/etc", "/topics", "/buckets");
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -54,10 +57,10 @@ final class ClusterRestore {
     }
 
     /**
-     * Does everything, or goes on where an earlier run ended.
+     * Runs the restore, or resumes an interrupted one.
      *
-     * @return false if files are lost and are not to be skipped. Nothing was changed then, unless only the chunk list of a very large file
-     *     told it: that can be read when the volumes are there
+     * @return false if file data is missing and must not be skipped. Nothing has been changed in that case, unless the
+     *     loss only shows in a very large file's chunk manifest, which can be read only after the volumes are restored
      */
     boolean run(boolean skipsLost, Consumer<String> say) throws IOException {
         ClusterTopology topology = servers.topology();
@@ -77,7 +80,8 @@ final class ClusterRestore {
             return false;
         }
         if (earlier.isPresent()) say.accept("resuming a partial restore of this backup");
-        // Reading the names took its time: the cluster may be in use by now, or the master may know more of what an earlier run has sent.
+        // Reading the metadata took a while: the cluster may be in use by now, or the master may know more of the
+        // volumes from an earlier run.
         ClusterTopology now = servers.topology();
         if (earlier.isEmpty()) {
             requireEmpty(now);
@@ -95,7 +99,7 @@ final class ClusterRestore {
         return true;
     }
 
-    /** Creates the names that an earlier run has not created. */
+    /** Creates the entries that an earlier run has not already created. */
     private void createNames(ByteString backup, Optional<RestoreProgress> earlier, boolean skipsLost, Progress progress)
             throws IOException {
         long done = earlier.map(RestoreProgress::names).orElse(0L);
@@ -109,7 +113,8 @@ final class ClusterRestore {
                 restored++;
                 return;
             }
-            // Files without data are reported again by the next run, unless they are not wanted.
+            // Do not checkpoint past lost files, so that the next run reports them again, unless they are being
+            // skipped.
             boolean isStep = index % RestoreProgress.STEP == 0 && index > done;
             if (isStep && (lost == 0 || skipsLost)) RestoreProgress.store(filer, backup, index);
             create(record, earlier.isPresent());
@@ -120,9 +125,14 @@ final class ClusterRestore {
         return EntryWalk.join(record.getDir(), record.getEntry().getName());
     }
 
-    /** Sends the volumes that are not there yet. @return the number of all */
+    /**
+     * Uploads the volumes that the cluster does not have yet.
+     *
+     * @return the total number of volumes
+     */
     private int sendVolumes(ClusterTopology topology) throws IOException {
-        // The highest id comes first, so that volumes that the master makes meanwhile have none of the others.
+        // Upload the highest id first, so that volumes the master creates in the meantime cannot collide with the
+        // others.
         List<VolumeFiles> volumes = saved.volumes().volumes().stream()
                 .sorted(Comparator.comparing((VolumeFiles files) -> files.name().id()).reversed()).toList();
         Map<Long, List<ServerAddress>> there = ClusterVolumes.holders(topology);
@@ -150,7 +160,7 @@ final class ClusterRestore {
         try {
             upload.send(files, place, bytes -> progress.add(0, bytes));
         } catch (IOException refused) {
-            // An earlier run may have sent it just before it ended, so that the master did not know it yet.
+            // An earlier run may have uploaded it just before exiting, before the master learned of it.
             if (!isOn(place.server(), files.name().id(), refused)) throw refused;
         }
     }
@@ -169,7 +179,10 @@ final class ClusterRestore {
         throw new IOException("volume " + volume + " on " + holder + " does not match the backup: the cluster was used before the restore completed;" + " restore into a new cluster");
     }
 
-    /** Ids of new volumes and files begin again in a new cluster, so anything that is there could have the ids of the backup. */
+    /**
+     * Checks that the cluster is empty. Volume and file ids start over in a new cluster, so any existing data could
+     * collide with ids in the backup.
+     */
     private void requireEmpty(ClusterTopology topology) throws IOException {
         if (topology.volumes().findAny().isPresent() || topology.ecVolumes().findAny().isPresent()) {
             throw new IOException("the cluster already has volumes, whose ids could collide with the backup;" + " restore into a new cluster");
@@ -187,7 +200,10 @@ final class ClusterRestore {
         context.out().println("lost: " + path(record));
     }
 
-    /** The master reserves ids above those of all volumes that it knows, so it must know them before anything else is stored. */
+    /**
+     * Waits until the master knows these volumes. It allocates ids above all known volumes, so this must happen before
+     * anything else is stored.
+     */
     private void awaitVolumes(List<VolumeFiles> volumes) throws IOException {
         Set<Long> wanted = volumes.stream().map(files -> Long.parseLong(files.name().id().toString())).collect(Collectors.toSet());
         long start = context.ticker().nanos();
@@ -208,7 +224,7 @@ final class ClusterRestore {
         List<FileChunk> chunks = record.getEntry().getChunksList();
         String path = path(record);
         boolean hasData = saved.hasAll(chunks);
-        // Very large files list their chunks in chunks, which can be read only now.
+        // Very large files store their chunk lists in manifest chunks, which could not be read until now.
         if (hasData && chunks.stream().anyMatch(FileChunk::getIsChunkManifest)) {
             hasData = saved.hasAll(new ChunkManifests(filer.data().chunks(path)).resolve(chunks, 0, Long.MAX_VALUE));
         }
@@ -217,7 +233,7 @@ final class ClusterRestore {
             return;
         }
         CreateEntryRequest.Builder request = CreateEntryRequest.newBuilder().setDirectory(record.getDir()).setEntry(record.getEntry());
-        // What an earlier run has restored stays, with the changes that were made since.
+        // Keep entries that an earlier run restored, including any changes made since.
         boolean keepsPresent = isContinued && !OWN_DIRECTORIES.contains(path) && !path.startsWith("/etc/");
         try {
             filer.create(request.setOExcl(keepsPresent).build());

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** {@code weed cluster.restore}. */
+/** The {@code weed cluster.restore} command. */
 public final class ClusterRestoreCommand implements Command {
     private static final Flag SKIPS_LOST = Flag.toggle("skipLost", false, "skip files whose data is missing from the backup");
     private static final FlagTable FLAGS =

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** What the masters say about volumes and servers. */
+/** Queries the masters about volumes and servers. */
 final class ClusterVolumes {
     private static final int ANSWER_SECONDS = 10;
 
@@ -41,7 +41,11 @@ final class ClusterVolumes {
         this.channels = channels;
     }
 
-    /** @throws IOException if no master answers */
+    /**
+     * Returns the cluster topology.
+     *
+     * @throws IOException if no master responds
+     */
     ClusterTopology topology() throws IOException {
         String problem = "";
         for (ServerAddress master : masters) {
@@ -56,7 +60,10 @@ final class ClusterVolumes {
         throw new IOException("failed to list volumes: " + problem);
     }
 
-    /** The id that the cluster got when it was founded; empty if the masters are those of the reference, which do not tell. */
+    /**
+     * Returns the id assigned when the cluster was created, or an empty string for SeaweedFS masters, which do not
+     * report one.
+     */
     String clusterId() throws IOException {
         String problem = "";
         for (ServerAddress master : masters) {
@@ -77,9 +84,10 @@ final class ClusterVolumes {
     }
 
     /**
-     * Those of some volumes that do not exist any more. Masters of SeaweedFS name also volumes whose servers are all away.
+     * Returns the subset of these volumes that no longer exist. SeaweedFS masters also include volumes whose servers
+     * are all down.
      *
-     * @throws IOException if no master answers
+     * @throws IOException if no master responds
      */
     Set<Long> deleted(Collection<Long> volumes) throws IOException {
         if (volumes.isEmpty()) return Set.of();
@@ -103,7 +111,7 @@ final class ClusterVolumes {
         return master + " did not respond: " + GrpcStatusText.of(failed.getStatus());
     }
 
-    /** The servers of each volume, by its id. */
+    /** Returns the servers that hold each volume, by volume id. */
     static Map<Long, List<ServerAddress>> holders(ClusterTopology topology) {
         Map<Long, List<ServerAddress>> holders = new TreeMap<>();
         topology.nodes().forEach(node -> node.disks().forEach(disk -> disk.volumes().forEach(volume ->
@@ -111,10 +119,10 @@ final class ClusterVolumes {
         return holders;
     }
 
-    /** An erasure-coded volume, and the shards of each server in the bits of {@link ShardBits}. */
+    /** An erasure-coded volume, with each server's shards as a {@link ShardBits} mask. */
     record Coded(String collection, Map<ServerAddress, Integer> shards) {}
 
-    /** The erasure-coded volumes, by their ids. */
+    /** Returns the erasure-coded volumes by id. */
     static Map<Long, Coded> coded(ClusterTopology topology) {
         Map<Long, Coded> volumes = new TreeMap<>();
         topology.nodes().forEach(node -> node.disks().forEach(disk -> disk.ecVolumes().forEach(row ->
@@ -123,13 +131,13 @@ final class ClusterVolumes {
         return volumes;
     }
 
-    /** A disk that takes a volume. */
+    /** The target disk for a volume. */
     record Place(ServerAddress server, String diskType) {}
 
     /**
-     * Spreads volumes over the disks with the most free places.
+     * Spreads volumes across the disks with the most free slots.
      *
-     * @throws IOException if there are not enough
+     * @throws IOException if there are not enough slots
      */
     static List<Place> places(ClusterTopology topology, int volumes) throws IOException {
         record Disk(NodeView node, DiskView view, long[] free) {}

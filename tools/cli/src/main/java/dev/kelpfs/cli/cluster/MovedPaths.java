@@ -9,32 +9,39 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * Where files and directories were before and after they were renamed, while the names of a filer were saved. What was renamed while others
- * were looked up belongs to the next round. For one thread.
+ * Tracks the old and new paths of entries that are renamed while a filer's metadata is being saved. Renames that happen
+ * during one round of lookups belong to the next round. Not thread-safe.
  */
 final class MovedPaths {
     private static final int MOST_PATHS = 1_000_000;
 
     private final FilerClient filer;
-    /** By path, the last round in which it was renamed. */
+    /** The last round in which each path was renamed. */
     private final Map<String, Integer> paths = new HashMap<>();
-    /** Those of directories. The filer tells of the contents of a renamed directory only a while later. */
+    /**
+     * Like {@link #paths}, but only for directories. The filer reports the contents of a renamed directory with a
+     * delay.
+     */
     private final Map<String, Integer> directories = new HashMap<>();
     private NavigableSet<String> latest = new TreeSet<>();
     private int round;
     private long untilNanos;
 
-    /** @param nanos as {@link FilerClient#latestChangeNanos} told it before the first name was read */
+    /**
+     * Creates a tracker.
+     *
+     * @param nanos the value of {@link FilerClient#latestChangeNanos} before the first entry was read
+     */
     MovedPaths(FilerClient filer, long nanos) {
         this.filer = filer;
         this.untilNanos = nanos;
     }
 
     /**
-     * Begins the next round, with all renames since the last one began.
+     * Starts the next round with all renames since the previous one started.
      *
-     * @return whether there are any
-     * @throws IOException if there are more than a million in all, or the filer does not answer
+     * @return whether there were any
+     * @throws IOException if there are more than a million in total, or the filer does not respond
      */
     boolean next() throws IOException {
         round++;
@@ -53,7 +60,7 @@ final class MovedPaths {
         return !latest.isEmpty();
     }
 
-    /** The last round, counted from 1, since which another file may be at this path, or none; 0 if nothing was renamed there. */
+    /** Returns the last round, counting from 1, in which a rename affected this path, or 0 if none did. */
     int lastRound(String path) {
         int last = paths.getOrDefault(path, 0);
         if (directories.isEmpty()) return last;
@@ -63,7 +70,7 @@ final class MovedPaths {
         return last;
     }
 
-    /** The paths that have to be looked up in this round; directories with all that they hold. */
+    /** Returns the paths to look up in this round. A directory stands for its whole subtree. */
     List<String> roots() {
         return latest.stream().filter(path -> !isInDirectory(path)).toList();
     }
@@ -76,10 +83,10 @@ final class MovedPaths {
     }
 
     /**
-     * The present paths of some files that were renamed. Deleted ones have none.
+     * Returns the current paths of files that were renamed. Deleted files are omitted.
      *
-     * @param gone their paths at a time
-     * @param nanos that time, as {@link FilerClient#latestChangeNanos} told it
+     * @param gone their paths at an earlier time
+     * @param nanos that time, as reported by {@link FilerClient#latestChangeNanos}
      */
     static NavigableSet<String> now(NavigableSet<String> gone, long nanos, FilerClient filer) throws IOException {
         NavigableSet<String> present = new TreeSet<>();

@@ -8,26 +8,27 @@ import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Reads the log of a filer up to now. */
+/** Reads a filer's change log up to the present. */
 final class PastChanges {
     private PastChanges() {}
 
-    /** Is given changes one by one. */
+    /** Callback for each change. */
     @FunctionalInterface
     interface Visitor {
         void visit(Change change) throws IOException;
     }
 
     /**
-     * Visits all changes after a time, in their order.
+     * Visits all changes after a given time, in order.
      *
-     * @param nanos as {@link FilerClient#latestChangeNanos} told it before; 0 if the filer does not tell, which finds nothing
-     * @return the time up to which it went, in the same way
+     * @param nanos an earlier value of {@link FilerClient#latestChangeNanos}; 0 if the filer does not report one, in
+     *     which case nothing is visited
+     * @return the time up to which the log was read, on the same clock
      */
     static long visit(FilerClient filer, long nanos, Visitor visitor) throws IOException {
         long until = filer.latestChangeNanos();
         if (nanos == 0 || until <= nanos) return nanos;
-        // Without an id, as a filer may not know yet that the stream before this one has ended.
+        // Omit the client id, because the filer may not have noticed yet that the previous stream ended.
         SubscribeMetadataRequest request = SubscribeMetadataRequest.newBuilder()
                 .setClientName("cluster.backup").setPathPrefix("/").setSinceNs(nanos).setUntilNs(until).build();
         try (ChangeStream changes = filer.follow(request)) {

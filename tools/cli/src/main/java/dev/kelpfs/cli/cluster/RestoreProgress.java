@@ -13,19 +13,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How far a restore has come. It is kept in the filer, from the first change to the last, because users may delete restored files before
- * the restore goes on: these must not come back, as their data is gone.
+ * A restore checkpoint. It is stored in the filer for the duration of the restore, because users may delete restored
+ * files before the restore resumes; those must not be recreated, since their data is gone.
  *
- * @param backup digest of the names that are being restored
- * @param names how many of them are done, in the order of the backup. Some of the next {@link #STEP} may be there, too
- * @param changeNanos {@link FilerClient#latestChangeNanos} before the first of these
+ * @param backup digest of the metadata being restored
+ * @param entries number of entries completed, in backup order; some of the next {@link #CHECKPOINT_INTERVAL} may exist
+ *     too
+ * @param changeNanos {@link FilerClient#latestChangeNanos} before the first of those next entries
  */
 record RestoreProgress(ByteString backup, long names, long changeNanos) {
-    /** Progress is stored before each of so many names. */
+    /** Number of entries between checkpoints. */
     static final int STEP = 1000;
     private static final ByteString KEY = ByteString.copyFromUtf8("cluster.restore");
 
-    /** @return empty if no restore has begun */
+    /** Loads the checkpoint, or returns empty if no restore has started. */
     static Optional<RestoreProgress> load(FilerClient filer) throws IOException {
         ByteString value = filer.value(KEY);
         if (value.isEmpty()) return Optional.empty();
@@ -44,7 +45,10 @@ record RestoreProgress(ByteString backup, long names, long changeNanos) {
         filer.putValue(KEY, ByteString.EMPTY);
     }
 
-    /** Paths that were restored after the stored number of names, and that somebody has changed, renamed or deleted since. */
+    /**
+     * Returns the paths that were restored after the checkpoint and have since been modified, renamed or deleted by a
+     * client.
+     */
     Set<String> touched(SavedNames saved, FilerClient filer) throws IOException {
         Map<String, Entry> next = new HashMap<>();
         long[] number = new long[1];
@@ -60,7 +64,7 @@ record RestoreProgress(ByteString backup, long names, long changeNanos) {
             String path = change.before().get().path();
             Entry before = change.before().get().entry();
             boolean isLeft = change.isRename() || change.after().isEmpty() || !hasSameData(before, change.after().get().entry());
-            // Something else may have been in the way of the restore.
+            // The data must match, because the change may have removed an unrelated entry that blocked the restore.
             if (isLeft && next.containsKey(path) && hasSameData(before, next.get(path))) touched.add(path);
         });
         return touched;

@@ -17,11 +17,13 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 
 /**
- * The copy of a cluster in a directory: {@code names.meta.gz} holds all entries of the filer as {@code fs.meta.save} writes them, and
- * {@code volumes} the volumes as volume servers have them. Names are saved before the volumes, so that the volumes hold the data of every
- * name, except for files that were deleted or replaced meanwhile. {@code cluster} holds the id of the cluster.
+ * A cluster backup in a directory. {@code names.meta.gz} holds all filer entries in the format of {@code fs.meta.save},
+ * {@code volumes} holds the volumes in the volume server's format, and {@code cluster} holds the cluster id. Metadata
+ * is saved before volumes, so the volumes contain the data for every entry, except files that were deleted or replaced
+ * in between.
  *
- * <p>The last complete backup can be restored until the next one is complete: the volumes have a savepoint, which belongs to the names.
+ * <p>The last complete backup remains restorable until the next one completes, because the volumes have a savepoint
+ * that is tied to the metadata.
  */
 final class SavedCluster implements AutoCloseable {
     private static final int MAX_ID_BYTES = 1000;
@@ -38,7 +40,11 @@ final class SavedCluster implements AutoCloseable {
         this.names = new SavedNames(disk, directory, volumes);
     }
 
-    /** @throws IOException if there is no such directory, or another process uses it */
+    /**
+     * Opens a backup directory.
+     *
+     * @throws IOException if it does not exist, or is in use by another process
+     */
     static SavedCluster open(ProcessContext context, Path directory, RpcChannels channels) throws IOException {
         Disk disk = context.disk().get();
         if (!disk.isDirectory(directory)) throw new IOException("-dir=" + directory + " is not a directory");
@@ -51,7 +57,7 @@ final class SavedCluster implements AutoCloseable {
         return new StoreEnvironment(context.disk().get(), context.clock(), context.ticker(), context.random().get());
     }
 
-    /** Where erasure-coded volumes are decoded; deleted afterwards. */
+    /** Returns the scratch directory for decoding erasure-coded volumes, which is deleted afterwards. */
     Path shards() {
         return directory.resolve("shards");
     }
@@ -64,34 +70,41 @@ final class SavedCluster implements AutoCloseable {
         return names;
     }
 
-    /** Called before volumes are changed. */
+    /** Starts a backup. Must be called before any volume is modified. */
     void begin() throws IOException {
         if (names.exist()) volumes.setSavepoint(savepoint());
         else volumes.releaseSavepoint();
     }
 
-    /** Makes what was saved since {@link #begin} the backup. */
+    /** Commits everything saved since {@link #begin} as the new backup. */
     void complete() throws IOException {
         names.complete();
         volumes.releaseSavepoint();
     }
 
-    /** Returns to the last complete backup. @return whether a later one had begun */
+    /**
+     * Rolls back to the last complete backup.
+     *
+     * @return whether a later backup had been started
+     */
     boolean rollBack() throws IOException {
         return names.exist() && volumes.rollBack(savepoint());
     }
 
-    /** If a run was killed just before its end, the savepoint belongs to names that are no longer there, and means nothing. */
+    /**
+     * Returns the savepoint name, derived from the metadata. If a run was killed just before finishing, its savepoint
+     * refers to metadata that no longer exists and is ignored.
+     */
     private String savepoint() throws IOException {
         return HexFormat.of().formatHex(names.digest().toByteArray());
     }
 
     /**
-     * Makes this the backup of a cluster, if it is not that of another one: whoever loses a cluster and starts an empty one at the same
-     * addresses must not lose the backup, too.
+     * Claims this directory for a cluster, unless it holds another cluster's backup. This keeps an operator who loses a
+     * cluster and starts an empty one at the same addresses from overwriting the backup.
      *
-     * @param clusterId empty if its masters do not tell
-     * @throws IOException if it is the backup of another cluster
+     * @param clusterId empty if the masters do not report one
+     * @throws IOException if the directory holds another cluster's backup
      */
     void claim(String clusterId) throws IOException {
         if (clusterId.isEmpty()) return;
@@ -102,7 +115,11 @@ final class SavedCluster implements AutoCloseable {
         }
     }
 
-    /** Makes this the backup of a cluster, into which it was restored. @param clusterId empty if its masters do not tell */
+    /**
+     * Assigns this backup to a cluster, such as the one that it was restored into.
+     *
+     * @param clusterId empty if the masters do not report one
+     */
     void assign(String clusterId) throws IOException {
         Path staged = directory.resolve("cluster.new");
         disk.delete(staged);
@@ -114,7 +131,7 @@ final class SavedCluster implements AutoCloseable {
         disk.syncDirectory(directory);
     }
 
-    /** Reads the last bytes of a file. */
+    /** Reads up to {@code maxBytes} from the end of a file. */
     static ByteString read(Disk disk, Path path, int most) throws IOException {
         try (DiskFile file = disk.open(path, Open.READ)) {
             long size = file.size();
@@ -130,7 +147,7 @@ final class SavedCluster implements AutoCloseable {
         return directory.resolve("cluster");
     }
 
-    /** Whether the saved volumes hold the data of all these chunks. */
+    /** Returns whether the saved volumes contain the data for all of these chunks. */
     boolean hasAll(Iterable<FileChunk> chunks) {
         for (FileChunk chunk : chunks) {
             if (chunk.getSize() > 0 && ChunkIds.of(chunk).filter(volumes::has).isEmpty()) return false;

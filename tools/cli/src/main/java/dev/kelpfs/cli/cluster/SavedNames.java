@@ -25,26 +25,31 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * The names of a saved cluster. New ones are written beside those of the last backup, which they replace when all is there. For one thread.
+ * The filer metadata in a cluster backup. New metadata is staged next to the previous backup's, and replaces it once
+ * the backup is complete. Not thread-safe.
  */
 final class SavedNames {
-    /** Filers of SeaweedFS keep their log of changes here; it is not saved, as it has no files of users. */
+    /** SeaweedFS filers keep their change log here. It is not backed up, because it contains no user files. */
     private static final String SYSTEM_LOG = "/topics/.system/log";
     private static final int MOST_LOST = 100;
-    /** Files that are gone are remembered, in case that they were renamed. */
+    /** Maximum number of missing files to remember, in case they were renamed. */
     private static final int MOST_GONE = 1_000_000;
-    /** Renames during a backup are looked up in so many rounds. The last ones take a few milliseconds each. */
+    /** Maximum number of rounds for resolving renames during a backup. The last rounds take a few milliseconds each. */
     private static final int MOST_ROUNDS = 1000;
-    /** A file can be renamed again while it is looked up. */
+    /** A file can be renamed again while it is being looked up. */
     private static final int MOST_LOOKUPS = 5;
 
     private final Disk disk;
     private final Path directory;
     private final VolumeBackup volumes;
-    /** Everything that the new names do not have was changed later. */
+    /** Start time of the metadata scan. Anything that the staged metadata lacks was changed later. */
     private long startNanos;
 
-    /** @param volumes the saved volumes */
+    /**
+     * Creates an instance.
+     *
+     * @param volumes the saved volumes
+     */
     SavedNames(Disk disk, Path directory, VolumeBackup volumes) {
         this.disk = disk;
         this.directory = directory;
@@ -59,7 +64,9 @@ final class SavedNames {
         return directory.resolve("names-new.meta.gz");
     }
 
-    /** The names of files that were renamed while the others were read; only until they are among these. */
+    /**
+     * Returns the temporary file for entries that were renamed during the scan. It exists only until they are merged.
+     */
     private Path movedNames() {
         return directory.resolve("names-moved.meta.gz");
     }
@@ -68,7 +75,10 @@ final class SavedNames {
         return disk.exists(names());
     }
 
-    /** Tells the saved names from others: the length of their file, and the checksum and length with which gzip ends (RFC 1952). */
+    /**
+     * Returns a fingerprint of the saved metadata: the file length, plus the checksum and length in the gzip trailer
+     * (RFC 1952).
+     */
     ByteString digest() throws IOException {
         require();
         ByteString end = SavedCluster.read(disk, names(), Long.BYTES);
@@ -76,14 +86,18 @@ final class SavedNames {
     }
 
     /**
-     * What was saved of a filer.
+     * Summary of the saved metadata.
      *
-     * @param count of entries
+     * @param count number of entries
      * @param volumes ids of the volumes that hold their data
      */
     record Names(long count, Set<Long> volumes) {}
 
-    /** Saves all entries of a filer beside those of the last backup. @param watcher is told of each entry */
+    /**
+     * Stages all of a filer's entries next to the previous backup.
+     *
+     * @param listener called for each entry
+     */
     Names save(FilerClient filer, Runnable watcher) throws IOException {
         startNanos = filer.latestChangeNanos();
         EntryWalk walk = new EntryWalk(filer);
@@ -92,7 +106,8 @@ final class SavedNames {
             sink.take(record(parent, entry));
             watcher.run();
         }));
-        // What moved into a directory that had been read already is missing, and what moved out of it may be there twice.
+        // Entries that moved into an already scanned directory are missing, and entries that moved out of one may be
+        // duplicated.
         MovedPaths moved = new MovedPaths(filer, startNanos);
         if (moved.next()) lookUp(moved, filer, walk);
         long[] count = new long[1];
@@ -104,9 +119,9 @@ final class SavedNames {
         return new Names(count[0], used);
     }
 
-    /** Replaces the new names of renamed files by those that they have now. */
+    /** Updates the staged metadata with the current paths of renamed files. */
     private void lookUp(MovedPaths moved, FilerClient filer, EntryWalk walk) throws IOException {
-        // How many entries were found until the end of each round.
+        // Cumulative number of entries found by the end of each round.
         List<Long> ends = new ArrayList<>();
         long[] found = new long[1];
         MetadataFile.write(movedNames(), file -> {
@@ -114,7 +129,8 @@ final class SavedNames {
                 file.take(record);
                 found[0]++;
             };
-            // Others are renamed meanwhile. Each round looks up only these, and so takes less time than the one before.
+            // More renames happen in the meantime. Each round looks up only those, so it is shorter than the previous
+            // one.
             do {
                 if (ends.size() == MOST_ROUNDS) {
                     throw new IOException("files such as " + moved.roots().getFirst() + " are being renamed faster than they can be looked up;" + " keeping the previous backup. Retry when there are fewer renames");
@@ -135,7 +151,7 @@ final class SavedNames {
             MetadataFile.read(movedNames(), record -> {
                 while (read[0] == ends.get(ended[0])) ended[0]++;
                 read[0]++;
-                // What was renamed again was looked up again in a later round.
+                // An entry that was renamed again was looked up again in a later round.
                 if (moved.lastRound(EntryWalk.join(record.getDir(), record.getEntry().getName())) <= ended[0] + 1) sink.take(record);
             });
         });
@@ -150,29 +166,29 @@ final class SavedNames {
         return path.substring(0, Math.max(1, path.lastIndexOf('/')));
     }
 
-    /** Gives the new names but those of some paths. */
+    /** Streams the staged entries, except those with excluded paths. */
     private void readNew(MetadataFile.Sink sink, Predicate<String> isLeftOut) throws IOException {
         MetadataFile.read(newNames(), record -> {
             if (!isLeftOut.test(EntryWalk.join(record.getDir(), record.getEntry().getName()))) sink.take(record);
         });
     }
 
-    /** Adds the volumes with the data of a file. The list of the chunks of a very large file is data itself. */
+    /** Adds the volumes that hold a file's data. For a very large file, the chunk manifest is itself stored as data. */
     private static void addVolumes(FilerClient filer, Entry entry, Set<Long> used) {
         ids(entry).forEach(id -> used.add(id.volume().value()));
         if (entry.getChunksList().stream().noneMatch(FileChunk::getIsChunkManifest)) return;
         try {
             filer.data().visitChunks(entry, chunk -> ChunkIds.of(chunk).ifPresent(id -> used.add(id.volume().value())));
         } catch (IOException unreadable) {
-            // The volume of the list is away or lacks it. Both are found when the volumes are saved.
+            // The manifest's volume is offline or lacks it. Both cases are detected when the volumes are saved.
         }
     }
 
     /**
-     * What was found when the new names were compared with the volumes.
+     * Result of comparing the staged metadata with the saved volumes.
      *
-     * @param newVolumes volumes with data of files that were replaced meanwhile, which have to be saved again
-     * @param lost paths of files whose data the cluster itself does not have; at most 100
+     * @param newVolumes volumes that must be saved again, because they hold data for files replaced in the meantime
+     * @param lost paths of files whose data is missing in the cluster itself; at most 100
      */
     record Revision(Set<Long> newVolumes, List<String> lost) {
         Revision() {
@@ -181,10 +197,10 @@ final class SavedNames {
     }
 
     /**
-     * Brings the new names up to date where data was deleted before its volume was saved: deleted files are left out, and replaced ones
-     * get their new data, also if they were renamed since.
+     * Updates staged entries whose data was deleted before its volume was saved. Deleted files are dropped, and
+     * replaced files get their new chunks, even if they have since been renamed.
      *
-     * @param saved volumes that were saved after the names
+     * @param saved volumes that were saved after the metadata
      */
     Revision revise(FilerClient filer, Set<Long> saved) throws IOException {
         Revision revision = new Revision();
@@ -224,7 +240,7 @@ final class SavedNames {
         ids(entry).stream().filter(id -> !volumes.has(id)).forEach(id -> revision.newVolumes.add(id.volume().value()));
     }
 
-    /** Adds files that are at these paths now. */
+    /** Adds the files that are currently at these paths. */
     private void addMoved(NavigableSet<String> paths, FilerClient filer, Revision revision) throws IOException {
         NavigableSet<String> moved = paths;
         for (int i = 0; !moved.isEmpty(); i++) {
@@ -255,7 +271,7 @@ final class SavedNames {
         return entry.getChunksList().stream().filter(chunk -> chunk.getSize() > 0).flatMap(chunk -> ChunkIds.of(chunk).stream()).toList();
     }
 
-    /** Makes the new names those of the backup; called after the volumes were saved. */
+    /** Commits the staged metadata. Called after the volumes have been saved. */
     void complete() throws IOException {
         try (DiskFile file = disk.open(newNames(), Open.READ_WRITE)) {
             file.sync();
@@ -264,7 +280,7 @@ final class SavedNames {
         disk.syncDirectory(directory);
     }
 
-    /** Gives all saved entries, each directory before its contents. */
+    /** Streams all saved entries, each directory before its contents. */
     void read(MetadataFile.Sink sink) throws IOException {
         require();
         MetadataFile.read(names(), sink);
@@ -274,7 +290,7 @@ final class SavedNames {
         if (!exist()) throw new IOException(directory + " does not contain a cluster backup: " + names().getFileName() + " is missing");
     }
 
-    /** Whether there is a file that has data in a volume. */
+    /** Returns whether any saved file has data in a volume. */
     boolean haveFiles() throws IOException {
         boolean[] found = new boolean[1];
         if (exist()) MetadataFile.read(names(), record -> found[0] |= !ids(record.getEntry()).isEmpty());

@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongConsumer;
 
-/** Sends the files of a volume to a server, which serves it when all have come. */
+/** Uploads a volume's files to a server, which starts serving the volume once all have arrived. */
 final class VolumeUpload {
     private static final int PIECE_BYTES = 1 << 20;
     private static final int MAX_HOURS = 24;
@@ -43,13 +43,15 @@ final class VolumeUpload {
         this.channels = channels;
     }
 
-    /** The files of a volume that are there, by their suffixes. The largest comes first, so that the server reserves enough room. */
+    /**
+     * Returns the volume's existing files by suffix. The largest comes first, so that the server reserves enough space.
+     */
     private List<Map.Entry<String, Path>> present(VolumeFiles files) {
         return Map.of(".dat", files.dat(), ".idx", files.idx(), ".vif", files.vif()).entrySet().stream()
                 .filter(file -> disk.exists(file.getValue())).sorted(Map.Entry.comparingByKey()).toList();
     }
 
-    /** How much has to be sent. */
+    /** Returns the number of bytes to upload. */
     long bytes(VolumeFiles files) throws IOException {
         long sum = 0;
         for (Map.Entry<String, Path> file : present(files)) sum += disk.size(file.getValue());
@@ -57,8 +59,10 @@ final class VolumeUpload {
     }
 
     /**
-     * @param watcher is told of each piece that was sent, by its bytes
-     * @throws IOException if the server refuses it, or has no room
+     * Uploads a volume.
+     *
+     * @param listener called with the size of each piece that is sent
+     * @throws IOException if the server rejects the volume or is out of space
      */
     void send(VolumeFiles files, Place place, LongConsumer watcher) throws IOException {
         for (Map.Entry<String, Path> file : present(files)) send(files, file.getKey(), file.getValue(), place, watcher);
@@ -105,7 +109,7 @@ final class VolumeUpload {
         }
     }
 
-    /** One call, which is sent no faster than the server takes it. */
+    /** One streaming call that respects the server's backpressure. */
     private static final class Sending implements ClientResponseObserver<ReceiveFileRequest, ReceiveFileResponse> {
         private final CompletableFuture<ReceiveFileResponse> response = new CompletableFuture<>();
         private final Semaphore changes = new Semaphore(0);

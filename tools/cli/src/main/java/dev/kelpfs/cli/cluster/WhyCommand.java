@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** {@code weed why}: what keeps somebody from writing. The console has the same as a page. */
+/** The {@code weed why} command, which diagnoses why a write fails. The console has an equivalent page. */
 public final class WhyCommand implements Command {
     private static final Duration MASTERS_WAIT = Duration.ofSeconds(10);
 
@@ -101,7 +101,7 @@ public final class WhyCommand implements Command {
         } catch (ConfigurationException wrong) {
             throw new IOException(wrong.getMessage(), wrong);
         }
-        // Says soon that no filer answers; the files below wait longer for one.
+        // Fail fast if no filer responds; the file tree below would wait longer.
         FilerAccess.connect(invocation, tool, "filer").close();
         List<ServerAddress> filers = ServerAddress.parseList(invocation.flags().text("filer"));
         try (RemoteFileTree files = RemoteFileTree.connect(FilerClientOptions.of(filers).withTls(tls), id -> "");

@@ -1,6 +1,6 @@
 /**
- * Saves a whole cluster in a directory and restores it into an empty one. Start at {@link dev.kelpfs.cli.cluster.SavedCluster}, which
- * describes the directory.
+ * Backs up a whole cluster to a directory and restores it into an empty cluster. Start at
+ * {@link dev.kelpfs.cli.cluster.SavedCluster}, which describes the directory layout.
  */
 @NullMarked
 package dev.kelpfs.cli.cluster;

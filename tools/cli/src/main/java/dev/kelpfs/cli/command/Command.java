@@ -3,51 +3,55 @@ package dev.kelpfs.cli.command;
 import dev.kelpfs.flags.FlagTable;
 import java.util.List;
 
-/** One sub-command of {@code weed}. Implementations hold no state. */
+/** A {@code weed} subcommand. Implementations are stateless. */
 public interface Command {
     String name();
 
-    /** An example of its use, without {@code weed} and the name: {@code -port=9333}. */
+    /** Returns example arguments, without {@code weed} and the command name, such as {@code -port=9333}. */
     String example();
 
-    /** One line for the list of commands. */
+    /** Returns a one-line summary for the command list. */
     String summary();
 
-    /** Text of its help page, some paragraphs. */
+    /** Returns the text of the command's help page. */
     String description();
 
     FlagTable flags();
 
-    /** Names of the flags that most users need, in the order in which help shows them; empty if it shows all. */
+    /**
+     * Returns the most commonly used flags, in the order in which help shows them, or an empty list to show all flags.
+     */
     default List<String> commonFlags() {
         return List.of();
     }
 
-    /** False for a command that is not built yet. */
+    /** Returns whether this release supports the command. */
     default boolean isBuilt() {
         return true;
     }
 
-    /** False for a command that takes flags only: it is not run with anything after them, which would have no effect. */
+    /**
+     * Returns whether the command takes positional arguments. If not, they are rejected rather than silently ignored.
+     */
     default boolean takesArguments() {
         return false;
     }
 
-    /** True for a tool that shows only its output and warnings of the log, unless {@code -v} is given. */
+    /** Returns whether the command prints only its output and logged warnings, unless {@code -v} is given. */
     default boolean isQuiet() {
         return false;
     }
 
     /**
-     * Starts slow preparations on another thread that are needed whatever the flags are. Called before the flags are
-     * read, so it must not fail and must have no visible effect.
+     * Starts slow, flag-independent initialization on another thread. Called before the flags are read, so it must not
+     * fail or have any visible effect.
      */
     default void warmUp(ProcessContext context) {}
 
     /**
-     * Runs the command; a server returns after a stop signal.
+     * Runs the command. A server returns after a stop signal.
      *
-     * @throws StartException if it cannot start: the message is logged as fatal and the process ends with 255
+     * @throws StartException if it cannot start; the message is logged as fatal and the process exits with 255
      */
     ExitCode run(Invocation invocation) throws StartException;
 }

@@ -1,16 +1,16 @@
 package dev.kelpfs.cli.command;
 
-/** Exit codes of the process. Source: docs/protocol/command-line.md, Invocation. */
+/** Process exit codes. Source: docs/protocol/command-line.md, Invocation. */
 public enum ExitCode {
-    /** Done, or stopped on request. */
+    /** Completed, or stopped on request. */
     OK(0),
-    /** A tool did not complete its work, or a running server had to stop after an error. */
+    /** A tool did not complete its work, or a running server stopped because of an error. */
     FAILED(1),
-    /** The command line was wrong; a usage text has been or will be shown. */
+    /** Invalid command line; usage text has been or will be printed. */
     USAGE(2),
     /** The compared files differ. */
     DIFFERENT(2),
-    /** A server could not start. */
+    /** A server failed to start. */
     FATAL(255);
 
     private final int number;

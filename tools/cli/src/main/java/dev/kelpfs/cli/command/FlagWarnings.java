@@ -6,14 +6,14 @@ import dev.kelpfs.flags.FeatureStatus;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Warns of flags that are set and have no effect yet, or refuses them. */
+/** Warns about or rejects flags that are set but have no effect yet. */
 public final class FlagWarnings {
     private FlagWarnings() {}
 
     /**
-     * The warnings, one line each.
+     * Returns the warnings, one line each.
      *
-     * @throws StartException if a flag asks for a protection that is not built yet
+     * @throws StartException if a flag requests a protection that is not supported yet
      */
     public static List<String> of(FlagValues flags) throws StartException {
         List<String> notices = new ArrayList<>();

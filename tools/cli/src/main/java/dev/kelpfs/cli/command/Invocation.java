@@ -5,11 +5,11 @@ import dev.kelpfs.shell.progress.Progress;
 import java.util.List;
 
 /**
- * One call of a command.
+ * One invocation of a command.
  *
- * @param global values of the flags before the sub-command
- * @param flags values of its own flags
- * @param arguments what follows the flags
+ * @param global values of the flags before the subcommand
+ * @param flags values of the command's own flags
+ * @param arguments the positional arguments after the flags
  */
 public record Invocation(FlagValues global, FlagValues flags, List<String> arguments, ProcessContext context) {
     public Invocation {
@@ -17,9 +17,9 @@ public record Invocation(FlagValues global, FlagValues flags, List<String> argum
     }
 
     /**
-     * Begins to show the progress of some work; in a file or pipe as JSON if the command has {@code -o=json}.
+     * Starts a progress display. With {@code -o=json}, progress written to a file or pipe is JSON.
      *
-     * @param things what is counted, as in "files"; empty if only bytes are
+     * @param unit the unit being counted, such as "files"; empty to count only bytes
      */
     public Progress progress(String what, String things) {
         return context.progress().start(what, things, flags.isGiven("o") && flags.text("o").equals("json"));

@@ -14,16 +14,16 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The environment of a command: streams, files, clocks, signals. Only {@code dev.kelpfs.cli.Main} creates the real one.
+ * A command's environment: streams, files, clocks and signals. Only {@code dev.kelpfs.cli.Main} creates the real one.
  *
  * @param in standard input; opened only by commands that read it
- * @param terminals tells which standard streams are terminals
- * @param progress shows how far long work is, on standard error
+ * @param terminals reports which standard streams are terminals
+ * @param progress displays the progress of long-running work on standard error
  * @param files reads text files
- * @param disk the disk access of the process; creating it loads native code, so small commands do not use it
- * @param random cryptographically strong, safe for all threads
- * @param detectedHost this machine's address, determined at the first use
- * @param signals tell a server to stop or to reload
+ * @param disk the process's disk access; creating it loads native code, so lightweight commands avoid it
+ * @param random a cryptographically strong, thread-safe generator
+ * @param detectedHost this machine's address, detected on first use
+ * @param signals stop and reload signals for servers
  */
 public record ProcessContext(
         Map<String, String> environment,

@@ -2,22 +2,26 @@ package dev.kelpfs.cli.command;
 
 import java.time.Duration;
 
-/** The signals that tell a process to stop or to reload. */
+/** The signals that stop or reload a process. */
 public interface Signals {
     /**
-     * Installs the handlers: INT and TERM end {@link #awaitStop}, and HUP runs {@code reload} instead of ending the
-     * process.
+     * Installs the handlers: INT and TERM release {@link #awaitStop}, and HUP runs {@code reload} instead of
+     * terminating the process.
      *
-     * @return false if the process was started with HUP ignored, so that it never comes
+     * @return false if the process was started with HUP ignored, so that it is never delivered
      */
     boolean take(Runnable reload);
 
-    /** Ends the wait of {@link #awaitStop}, as a signal would. */
+    /** Releases {@link #awaitStop}, as a signal would. */
     void stop();
 
-    /** Waits until the process is told to stop. */
+    /** Blocks until a stop is requested. */
     void awaitStop() throws InterruptedException;
 
-    /** The same for a limited time. @return whether the process was told to stop */
+    /**
+     * Like {@link #awaitStop()}, but with a timeout.
+     *
+     * @return whether a stop was requested
+     */
     boolean awaitStop(Duration limit) throws InterruptedException;
 }

@@ -2,7 +2,10 @@ package dev.kelpfs.cli.command;
 
 import org.jspecify.annotations.Nullable;
 
-/** A command cannot start. The message is for the user: the expected and the actual value, and what to do. */
+/**
+ * Signals that a command cannot start. The message is user-facing: it gives the expected and actual values, and what to
+ * do.
+ */
 public final class StartException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -1,9 +1,9 @@
 package dev.kelpfs.cli.command;
 
-/** Tells which standard streams are terminals. */
+/** Reports which standard streams are terminals. */
 @FunctionalInterface
 public interface Terminals {
-    /** The standard streams, by their descriptors. */
+    /** The standard streams and their file descriptors. */
     enum Standard {
         IN(0),
         OUT(1),
@@ -20,6 +20,6 @@ public interface Terminals {
         }
     }
 
-    /** False for a pipe, a file, or nothing. */
+    /** Returns whether a stream is a terminal, as opposed to a pipe, a file or a closed descriptor. */
     boolean isTerminal(Standard stream);
 }

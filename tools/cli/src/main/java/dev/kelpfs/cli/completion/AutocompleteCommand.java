@@ -13,14 +13,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** {@code weed autocomplete}. Source: docs/protocol/command-line.md, Other commands. */
+/** The {@code weed autocomplete} command. Source: docs/protocol/command-line.md, Other commands. */
 public final class AutocompleteCommand implements Command {
     private static final String INSTALL = "install";
 
     private final FlagTable globalFlags;
     private final Supplier<List<Command>> commands;
 
-    /** @param commands all sub-commands, this one among them */
+    /**
+     * Creates the command.
+     *
+     * @param commands all subcommands, including this one
+     */
     public AutocompleteCommand(FlagTable globalFlags, Supplier<List<Command>> commands) {
         this.globalFlags = globalFlags;
         this.commands = commands;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The supported shells, each with its own form of completion script. */
+/** The supported shells, each with its completion script format. */
 enum CompletionShell {
     BASH("bash", ".local/share/bash-completion/completions/weed", "open a new shell") {
         @Override
@@ -100,7 +100,7 @@ enum CompletionShell {
         }
     };
 
-    /** First line of our scripts, by which an installed script is recognised. */
+    /** First line of the generated scripts, used to recognize an installed one. */
     static final String MARK = "# Completion of the weed command, made by 'weed autocomplete'.";
 
     private final String word;
@@ -115,7 +115,7 @@ enum CompletionShell {
 
     abstract String script(CompletionWords words);
 
-    /** Finds a shell by its name or the path of its program. */
+    /** Finds a shell by its name or executable path. */
     static Optional<CompletionShell> named(String name) {
         String base = name.substring(name.lastIndexOf('/') + 1);
         return Arrays.stream(values()).filter(shell -> shell.word.equals(base)).findFirst();
@@ -125,12 +125,12 @@ enum CompletionShell {
         return word;
     }
 
-    /** The file in which the shell looks for a user's completion script. */
+    /** Returns the file from which the shell loads a user's completion script. */
     Path file(Path home) {
         return home.resolve(place);
     }
 
-    /** The next step for the user after the installation. */
+    /** Returns the instruction to show after installation. */
     String nextStep() {
         return nextStep;
     }
@@ -150,7 +150,7 @@ enum CompletionShell {
                 .collect(Collectors.joining());
     }
 
-    /** Text for single quotes, without characters that are special to shells. */
+    /** Sanitizes text for use inside single quotes by removing characters that are special to shells. */
     private static String quoted(String text) {
         return text.replace("'", "").replace("[", "(").replace("]", ")").replace(":", ",");
     }

@@ -12,11 +12,11 @@ record CompletionWords(List<Word> globalFlags, List<Entry> commands) {
     /**
      * One flag.
      *
-     * @param takesValue false for a switch, which takes a value only after {@code =}
+     * @param takesValue false for a boolean flag, which takes a value only after {@code =}
      */
     record Word(String flag, String help, boolean takesValue) {}
 
-    /** One sub-command and its flags. */
+    /** One subcommand and its flags. */
     record Entry(String name, String summary, List<Word> flags) {}
 
     static CompletionWords of(Collection<Flag> globalFlags, List<Command> commands) {

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** {@code weed autocomplete.uninstall}. Source: docs/protocol/command-line.md, Other commands. */
+/** The {@code weed autocomplete.uninstall} command. Source: docs/protocol/command-line.md, Other commands. */
 public final class UninstallCommand implements Command {
     @Override
     public String name() {

@@ -1,7 +1,7 @@
 /**
- * Completion in shells: the sub-commands {@code autocomplete} and {@code autocomplete.uninstall}. Start at
- * {@link dev.kelpfs.cli.completion.AutocompleteCommand}. The scripts hold all commands and flags, so that a shell completes
- * without starting a JVM; they are made from the commands themselves, so that they cannot be out of date.
+ * Shell completion: the {@code autocomplete} and {@code autocomplete.uninstall} subcommands. Start at
+ * {@link dev.kelpfs.cli.completion.AutocompleteCommand}. The scripts embed all commands and flags, so that completion
+ * does not start a JVM. They are generated from the command definitions, so they always match them.
  */
 @NullMarked
 package dev.kelpfs.cli.completion;

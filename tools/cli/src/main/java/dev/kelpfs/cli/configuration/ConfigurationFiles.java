@@ -9,11 +9,11 @@ import dev.kelpfs.core.config.TextFileReader;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Finds the configuration files of one call of a command. */
+/** Locates the configuration files for a command invocation. */
 public final class ConfigurationFiles {
     private ConfigurationFiles() {}
 
-    /** Reads from {@code -config_dir}, then from the usual places. */
+    /** Returns a loader that searches {@code -config_dir} first, then the standard locations. */
     public static ConfigurationLoader of(Invocation invocation) {
         ProcessContext process = invocation.context();
         String named = invocation.global().text("config_dir");
@@ -23,7 +23,7 @@ public final class ConfigurationFiles {
                 process.environment(), ConfigurationKeys.ALL);
     }
 
-    /** The working directory is often any that the user was in. */
+    /** Rejects files in a world-writable working directory, which is often just wherever the user happened to be. */
     private static TextFileReader unshared(TextFileReader files) {
         return file -> {
             Optional<String> text = files.read(file);

@@ -13,10 +13,7 @@ import dev.kelpfs.sync.notify.NotificationSettings;
 import dev.kelpfs.volume.VolumeServerKeys;
 import java.util.List;
 
-/**
- * The keys of all configuration files: the list of each module that reads some, and the keys of features that are not
- * built yet.
- */
+/** All known configuration keys: those declared by each module, plus the keys of unsupported features. */
 public final class ConfigurationKeys {
     public static final KnownKeys ALL = new KnownKeys(List.of(
             TlsSettings.KEYS,

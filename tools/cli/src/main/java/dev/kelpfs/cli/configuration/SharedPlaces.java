@@ -5,11 +5,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 
-/** Places where every user of this machine can put files, such as {@code /tmp}. Neither settings nor programs are taken from there. */
+/**
+ * Guards against world-writable locations such as {@code /tmp}. Neither configuration nor executable code is loaded
+ * from them.
+ */
 public final class SharedPlaces {
     private SharedPlaces() {}
 
-    /** @throws IOException if everybody can change this file or directory; the message says what to do */
+    /**
+     * Rejects a world-writable file or directory.
+     *
+     * @throws IOException if it is world-writable; the message explains what to do
+     */
     public static void refuse(Path place, String remedy) throws IOException {
         boolean hasPermissions = place.getFileSystem().supportedFileAttributeViews().contains("posix");
         if (!hasPermissions || !Files.getPosixFilePermissions(place).contains(PosixFilePermission.OTHERS_WRITE)) return;

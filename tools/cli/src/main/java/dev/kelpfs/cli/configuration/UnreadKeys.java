@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Keys that no module reads yet, so that files of SeaweedFS cause no warnings of unknown keys. When you build a
- * feature, move its keys from here to the module that reads them. Source: docs/protocol/configuration.md, Keys.
+ * Keys that no module reads yet, declared so that SeaweedFS configuration files do not trigger unknown-key warnings.
+ * When adding a feature, move its keys to the module that reads them. Source: docs/protocol/configuration.md, Keys.
  */
 final class UnreadKeys {
     private static final Set<String> FILER = Set.of("filer");

@@ -1,6 +1,6 @@
 /**
- * Reads the configuration files of commands. Start at {@link dev.kelpfs.cli.configuration.ConfigurationFiles}. Each
- * module declares the keys that it reads; {@link dev.kelpfs.cli.configuration.ConfigurationKeys} joins the lists.
+ * Loads configuration files for commands. Start at {@link dev.kelpfs.cli.configuration.ConfigurationFiles}. Each module
+ * declares the keys that it reads, and {@link dev.kelpfs.cli.configuration.ConfigurationKeys} combines the lists.
  */
 @NullMarked
 package dev.kelpfs.cli.configuration;

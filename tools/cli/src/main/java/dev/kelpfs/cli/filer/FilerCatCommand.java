@@ -17,7 +17,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** {@code weed filer.cat}. Source: docs/protocol/command-line.md, Other commands. */
+/** The {@code weed filer.cat} command. Source: docs/protocol/command-line.md, Other commands. */
 public final class FilerCatCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.text("o", "", "write to this file, which appears only once it is complete")));

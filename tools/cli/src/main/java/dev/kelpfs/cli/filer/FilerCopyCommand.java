@@ -16,10 +16,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** {@code weed filer.copy}. Source: docs/protocol/command-line.md, Other commands. */
+/** The {@code weed filer.copy} command. Source: docs/protocol/command-line.md, Other commands. */
 public final class FilerCopyCommand implements Command {
     private static final int MAX_CONCURRENT = 256;
-    /** What the memory for data holds. */
+    /** Largest chunk size that fits in the data buffer memory. */
     private static final int MAX_CHUNK_MEGABYTES = 64;
 
     private static final FlagTable FLAGS = FlagTable.of(List.of(

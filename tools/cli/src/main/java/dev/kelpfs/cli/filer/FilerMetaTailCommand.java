@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.PatternSyntaxException;
 
-/** {@code weed filer.meta.tail}. Source: docs/protocol/command-line.md, Commands. */
+/** The {@code weed filer.meta.tail} command. Source: docs/protocol/command-line.md, Commands. */
 public final class FilerMetaTailCommand implements Command {
     private static final Duration RECONNECT_AFTER = Duration.ofSeconds(1);
 
@@ -108,7 +108,11 @@ public final class FilerMetaTailCommand implements Command {
         }
     }
 
-    /** Prints until the stream ends. @param request is moved after each change that was dealt with */
+    /**
+     * Prints changes until the stream ends.
+     *
+     * @param request advanced past each processed change
+     */
     private static void print(
             ChangeStream changes, SubscribeMetadataRequest.Builder request, Predicate<SubscribeMetadataResponse> wanted, PrintStream out)
             throws FilerException, InvalidProtocolBufferException {
@@ -121,7 +125,7 @@ public final class FilerMetaTailCommand implements Command {
         }
     }
 
-    /** The old or the new name may match. */
+    /** Returns a filter that matches either the old or the new name. */
     private static Predicate<SubscribeMetadataResponse> wanted(String pattern) throws WrongArgumentsException {
         if (pattern.isEmpty()) return change -> true;
         try {

@@ -13,15 +13,19 @@ import java.net.URISyntaxException;
 import java.util.function.UnaryOperator;
 
 /**
- * The address of a path on a filer, such as {@code http://localhost:8888/pictures/}. Where the gRPC port is not the HTTP port plus
- * 10000, it is written after a dot: {@code localhost:8888.19000}.
+ * The URL of a path on a filer, such as {@code http://localhost:8888/pictures/}. If the gRPC port is not the HTTP port
+ * plus 10000, it follows after a dot: {@code localhost:8888.19000}.
  *
- * @param path absolute, decoded, as it was written: with a slash at the end or not
+ * @param path the absolute, decoded path, with any trailing slash preserved
  */
 record FilerUrl(ServerAddress filer, String path) {
     private static final int DEFAULT_PORT = 8888;
 
-    /** @throws WrongArgumentsException if the text is no such address */
+    /**
+     * Parses a filer URL.
+     *
+     * @throws WrongArgumentsException if it is invalid
+     */
     static FilerUrl parse(String text) throws WrongArgumentsException {
         try {
             URI uri = new URI(text);
@@ -40,7 +44,11 @@ record FilerUrl(ServerAddress filer, String path) {
         return new WrongArgumentsException("expected a filer URL such as http://localhost:8888/pictures/, got \"" + text + "\"");
     }
 
-    /** @param options for this filer */
+    /**
+     * Connects to the filer.
+     *
+     * @param options customizes the client options
+     */
     FilerClient connect(Invocation invocation, ToolRun tool, UnaryOperator<FilerClientOptions> options) throws IOException {
         return FilerAccess.connect(invocation, tool, options.apply(FilerClientOptions.of(filer)));
     }

@@ -26,7 +26,7 @@ import dev.kelpfs.shell.progress.Progress;
 import java.io.IOException;
 import java.util.List;
 
-/** {@code weed s3.rewrap}, which only Kelp has. */
+/** The {@code weed s3.rewrap} command. Specific to Kelp. */
 public final class S3RewrapCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.text("filer", "localhost:8888", "filer address"),
@@ -78,7 +78,7 @@ public final class S3RewrapCommand implements Command {
     }
 
     private static boolean rewrap(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
-        // Says soon that no filer answers; the files below wait longer for one.
+        // Fail fast if no filer responds; the file tree below would wait longer.
         FilerAccess.connect(invocation, tool, "filer").close();
         List<ServerAddress> filers = ServerAddress.parseList(invocation.flags().text("filer"));
         KmsSettings settings;

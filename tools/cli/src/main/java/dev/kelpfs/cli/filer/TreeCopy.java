@@ -37,7 +37,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.PatternSyntaxException;
 
-/** Copies trees of files to a filer, several files at a time. Used once. */
+/** Copies file trees to a filer, several files at a time. Single-use. */
 final class TreeCopy {
     private static final char NOT_DECODED = '\ufffd';
     private final Invocation invocation;
@@ -51,7 +51,11 @@ final class TreeCopy {
     private final AtomicLong skipped = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
 
-    /** @param atOnce how many files are copied at the same time */
+    /**
+     * Creates a copy run.
+     *
+     * @param concurrency number of files copied concurrently
+     */
     TreeCopy(Invocation invocation, ToolRun tool, FilerClient filer, Placement placement, int atOnce) throws WrongArgumentsException {
         this.invocation = invocation;
         this.tool = tool;
@@ -67,7 +71,12 @@ final class TreeCopy {
         }
     }
 
-    /** @param target directory, with a slash at the end @return false if some file was not copied; each failure was reported */
+    /**
+     * Copies the sources.
+     *
+     * @param target the target directory, with a trailing slash
+     * @return false if any file was not copied; each failure has been reported
+     */
     boolean run(List<Path> sources, String target) throws IOException {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 Progress progress = invocation.progress("copying", "files")) {
@@ -84,7 +93,9 @@ final class TreeCopy {
         return failed.get() == 0;
     }
 
-    /** Finds out how much there is to copy, while the first files are copied. Ends when the thread is interrupted. */
+    /**
+     * Computes the total to copy while the first files are already being copied. Stops when the thread is interrupted.
+     */
     private void count(List<Path> sources, Progress progress) {
         long[] found = new long[2];
         try {
@@ -106,7 +117,7 @@ final class TreeCopy {
                 });
             }
         } catch (IOException unreadable) {
-            // The copy reports what it cannot read; only the total stays unknown.
+            // The copy itself reports unreadable files; only the total remains unknown.
             return;
         }
         progress.of(found[0], found[1]);
@@ -114,12 +125,12 @@ final class TreeCopy {
 
     private void walk(Path source, String target, ExecutorService threads, Progress progress) throws IOException {
         Path absolute = source.toAbsolutePath().normalize();
-        // As with cp, "photos/." stands for what photos holds.
+        // As with cp, "photos/." means the contents of photos.
         Path base = source.endsWith(".") || absolute.getParent() == null ? absolute : absolute.getParent();
         Files.walkFileTree(absolute, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
             private String path(Path file) throws IOException {
                 String relative = base.relativize(file).toString();
-                // Java reads other bytes as this character, so that two files would get the same name.
+                // Java decodes invalid bytes as this character, so two files could end up with the same name.
                 if (relative.indexOf(NOT_DECODED) >= 0) {
                     throw new IOException("its name is not valid in the current locale (use LC_ALL=C.UTF-8 for UTF-8); rename it");
                 }

@@ -1,4 +1,4 @@
-/** Tools for files with names: {@code filer.copy}, {@code filer.cat}. They use the filer client library. */
+/** Filer tools, such as {@code filer.copy} and {@code filer.cat}. They use the filer client library. */
 @NullMarked
 package dev.kelpfs.cli.filer;
 

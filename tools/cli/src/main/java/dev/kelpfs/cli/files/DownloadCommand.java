@@ -23,7 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** {@code weed download}. Source: docs/protocol/command-line.md, weed upload and download. */
+/** The {@code weed download} command. Source: docs/protocol/command-line.md, weed upload and download. */
 public final class DownloadCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             ClusterFlags.MASTER,

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongConsumer;
 
-/** Writes a downloaded file. The file gets its name only when it is complete. */
+/** Writes a downloaded file, which gets its final name only once it is complete. */
 final class DownloadedFile {
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int MAX_NAME_CHARS = 200;
@@ -23,8 +23,7 @@ final class DownloadedFile {
     private DownloadedFile() {}
 
     /**
-     * A safe local file name: the last component of the stored name, which may contain anything; empty if nothing
-     * usable is left.
+     * Returns a safe local file name: the last component of the untrusted stored name, or empty if that is unusable.
      */
     static Optional<String> safeName(String stored) {
         String base = stored.substring(Math.max(stored.lastIndexOf('/'), stored.lastIndexOf('\\')) + 1);
@@ -33,10 +32,14 @@ final class DownloadedFile {
         return bad ? Optional.empty() : Optional.of(base);
     }
 
-    /** @param progress called with the number of bytes received so far */
+    /**
+     * Writes the content to the target.
+     *
+     * @param progress called with the number of bytes received so far
+     */
     static void write(FileContent content, Path target, LongConsumer progress) throws IOException {
         Path directory = requireNonNull(target.toAbsolutePath().getParent());
-        // Who may read the file, the user's umask says, as for any other new file.
+        // The file's permissions follow the user's umask, as for any other new file.
         Path partial = directory.resolve(".kelp-" + UUID.randomUUID() + ".part");
         try {
             long bytes = copy(content.body(), partial, progress);

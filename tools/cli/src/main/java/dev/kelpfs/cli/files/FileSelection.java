@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
-/** Selects files below a directory. */
+/** Selects files under a directory. */
 final class FileSelection {
     private FileSelection() {}
 
     /**
-     * Everything but directories, sorted by path. Links to directories are not followed, but are in the list: whoever takes only plain
-     * files has to name the others.
+     * Returns everything except directories, sorted by path. Symlinks to directories are listed but not followed, so
+     * that a caller that accepts only regular files can report them.
      *
-     * @param include pattern for the name of a file; empty for all
+     * @param include glob for file names; empty for all
      */
     static List<Path> below(Path directory, String include) throws IOException, WrongArgumentsException {
         if (!Files.isDirectory(directory)) throw new IOException("-dir=" + directory + " is not a directory");

@@ -28,7 +28,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code weed upload}. Source: docs/protocol/command-line.md, weed upload and download. */
+/** The {@code weed upload} command. Source: docs/protocol/command-line.md, weed upload and download. */
 public final class UploadCommand implements Command {
     private static final long MIB = 1 << 20;
     private static final long MAX_MEGABYTES = 1024;
@@ -107,7 +107,7 @@ public final class UploadCommand implements Command {
                 .withTtl(ClusterFlags.ttl(flags.text("ttl"))).inDataCenter(flags.text("dataCenter"));
         List<Path> found = directory.isEmpty() ? List.of() : FileSelection.below(LocalPath.of(directory), flags.text("include"));
         try (KelpClient kelp = KelpClient.connect(options(invocation, tool))) {
-            // Reports a wrong address once, not for each file.
+            // Report a bad address once rather than for every file.
             kelp.settings();
             Run run = new Run(invocation, tool, kelp, placement);
             return directory.isEmpty() ? run.list(named) : run.directory(found, LocalPath.of(directory));
@@ -125,9 +125,9 @@ public final class UploadCommand implements Command {
         return flags.isOn("usePublicUrl") ? options.withPublicUrls() : options;
     }
 
-    /** The state of one run. */
+    /** State of one run. */
     private record Run(Invocation invocation, ToolRun tool, KelpClient kelp, Placement placement) {
-        /** Uploads a list of files with one assignment and prints one line for all. */
+        /** Uploads a list of files with one assign request, and prints a single line for all of them. */
         boolean list(List<String> names) throws IOException {
             Assignment places = kelp.assign(placement, names.size());
             List<UploadResult> results = new ArrayList<>();
@@ -160,7 +160,7 @@ public final class UploadCommand implements Command {
             return one(file.toString(), kelp.assign(placement, 1), progress);
         }
 
-        /** @param other something in the directory that is no plain file */
+        /** Reports a directory entry that is not a regular file. */
         private UploadResult refused(Path other) {
             return refused(other, Files.isDirectory(other) ? "symlink to a directory; upload it separately with -dir"
                     : Files.exists(other) ? "not a regular file but a pipe, socket or device" : "dangling symlink");
@@ -198,7 +198,7 @@ public final class UploadCommand implements Command {
             }
         }
 
-        /** This id was not printed, so a file that remains under it only wastes space. */
+        /** Deletes any data under an abandoned id. The id was never printed, so the data would only waste space. */
         private void discard(Assignment assignment) {
             try {
                 kelp.delete(assignment.id());

@@ -3,10 +3,10 @@ package dev.kelpfs.cli.files;
 import dev.kelpfs.core.json.JsonObject;
 
 /**
- * The result for one file, as {@code weed upload} prints it.
+ * The result for one file, as printed by {@code weed upload}.
  *
- * @param url {@code host:port/id}; empty if it was not stored, and so are id and size
- * @param error empty if it was stored
+ * @param url {@code host:port/id}; empty if the upload failed, as are the id and size
+ * @param error empty if the upload succeeded
  */
 record UploadResult(String fileName, String url, String fid, long size, String error) {
     static UploadResult stored(String fileName, String url, String fid, long size) {

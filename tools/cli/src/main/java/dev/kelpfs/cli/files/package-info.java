@@ -1,7 +1,7 @@
 /**
- * The sub-commands {@code upload} and {@code download}. Start at {@link dev.kelpfs.cli.files.UploadCommand}.
- * {@link dev.kelpfs.client.KelpClient} stores and reads the files; this package selects files, names them and reports
- * the results.
+ * The {@code upload} and {@code download} subcommands. Start at {@link dev.kelpfs.cli.files.UploadCommand}.
+ * {@link dev.kelpfs.client.KelpClient} transfers the files; this package selects and names them, and reports the
+ * results.
  */
 @NullMarked
 package dev.kelpfs.cli.files;

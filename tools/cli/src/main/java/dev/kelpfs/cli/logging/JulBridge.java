@@ -8,7 +8,7 @@ import java.util.logging.SimpleFormatter;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LocationAwareLogger;
 
-/** Forwards log records of {@code java.util.logging}, which some libraries use, to the common log. */
+/** Forwards {@code java.util.logging} records, which some libraries use, to the main log. */
 final class JulBridge extends Handler {
     private static final String CALLER_BOUNDARY = java.util.logging.Logger.class.getName();
 
@@ -16,7 +16,11 @@ final class JulBridge extends Handler {
 
     private JulBridge() {}
 
-    /** @param lowest lowest level to forward; lower records are not even created */
+    /**
+     * Installs the bridge.
+     *
+     * @param lowest lowest level to forward; records below it are never created
+     */
     static void install(Level lowest) {
         LogManager.getLogManager().reset();
         java.util.logging.Logger root = java.util.logging.Logger.getLogger("");
@@ -46,6 +50,6 @@ final class JulBridge extends Handler {
 
     @Override
     public void close() {
-        // Holds nothing.
+        // No resources to release.
     }
 }

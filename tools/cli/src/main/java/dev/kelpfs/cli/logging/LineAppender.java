@@ -8,7 +8,7 @@ import java.io.PrintStream;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Writes lines to stderr, to files, or to both. Safe for all threads; lines are never mixed. */
+/** Writes log lines to stderr, to files, or to both. Thread-safe; lines are never interleaved. */
 final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     private final LineFormat format;
     private final PrintStream err;
@@ -17,12 +17,12 @@ final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     private final Severity stderrThreshold;
 
     /**
-     * Keeps lines in the same order in all targets. A lock instead of {@code synchronized}, so that waiting virtual
-     * threads release their carrier.
+     * Keeps lines in the same order across all outputs. A lock rather than {@code synchronized}, so that waiting
+     * virtual threads release their carrier.
      */
     private final ReentrantLock writing = new ReentrantLock();
 
-    /** Set when a file could not be written, so that this is reported only once. Guarded by {@link #writing}. */
+    /** Set after a file write fails, so that the failure is reported only once. */
     @GuardedBy("writing")
     private boolean filesFailed;
 

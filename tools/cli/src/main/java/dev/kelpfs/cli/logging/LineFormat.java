@@ -11,9 +11,9 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 
 /**
- * One event as text: {@code Lmmdd hh:mm:ss.uuuuuu file:line text} in local time, or one JSON object a line in UTC. An
- * exception that indicates a bug is logged with its stack trace; one for an external failure with the messages of its
- * causes, and with the stack trace only if the verbosity is above 0.
+ * Formats a log event as {@code Lmmdd hh:mm:ss.uuuuuu file:line text} in local time, or as one JSON object per line in
+ * UTC. An exception that indicates a bug is logged with its stack trace. An exception from an external failure is
+ * logged as its chain of cause messages, with the stack trace only if verbosity is above 0.
  */
 final class LineFormat {
     private static final DateTimeFormatter PLAIN_TIME = DateTimeFormatter.ofPattern("MMdd HH:mm:ss.SSSSSS");
@@ -29,7 +29,7 @@ final class LineFormat {
         this.zone = zone;
     }
 
-    /** The formatted line, with its line end. */
+    /** Returns the formatted line, including the line terminator. */
     String format(ILoggingEvent event) {
         StackTraceElement[] callers = event.getCallerData();
         boolean known = callers.length > 0 && callers[0].getFileName() != null;

@@ -15,25 +15,25 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The log files of this process: one series per severity. A file is created when there is a message for it. A message goes to the
- * file of its severity and to those of all lower ones. Names are
- * {@code weed.<host>.<user>.log.<SEVERITY>.<yyyymmdd-hhmmss>.<pid>}; the link {@code weed.<SEVERITY>} leads to the
- * newest. Not thread-safe: {@link LineAppender} serializes the calls.
+ * This process's log files, one series per severity. A file is created on its first message. Each message goes to the
+ * file for its severity and to those for all lower severities. Files are named
+ * {@code weed.<host>.<user>.log.<SEVERITY>.<yyyymmdd-hhmmss>.<pid>}, and the symlink {@code weed.<SEVERITY>} points to
+ * the newest. Not thread-safe: {@link LineAppender} serializes the calls.
  */
 final class LogFiles {
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss");
     private static final DateTimeFormatter CREATED = DateTimeFormatter.ofPattern("uuuu/MM/dd HH:mm:ss");
     private static final String PROGRAM = "weed";
 
-    /** The writing process; part of the file names. */
+    /** Identity of the writing process, used in file names. */
     record Writer(String host, String user, long pid) {}
 
-    /** When a new file starts, and how many are kept. */
+    /** Rotation thresholds and the number of files to retain. */
     record Rotation(long maxBytes, Duration maxAge, int maxFiles) {}
 
     private record Open(OutputStream out, Instant since, long[] bytes) {}
 
-    /** Name of a file, and its number among those that were created within the same second and would have the same name. */
+    /** A file name, with a sequence number that distinguishes files created in the same second. */
     private record Name(String text, int number) {}
 
     private final Path directory;
@@ -88,7 +88,10 @@ final class LogFiles {
         return new Open(out, now, new long[] {header.length});
     }
 
-    /** A number distinguishes files of the same second; it is padded, because the oldest files are found by sorting the names. */
+    /**
+     * Returns the next file. A sequence number distinguishes files from the same second; it is zero-padded because the
+     * oldest files are found by sorting names.
+     */
     private Path nextFile(Severity severity, String name) {
         Name last = names.get(severity);
         int number = last != null && last.text().equals(name) ? last.number() + 1 : 0;
@@ -102,7 +105,7 @@ final class LogFiles {
         try {
             Files.createSymbolicLink(link, file.getFileName());
         } catch (IOException | UnsupportedOperationException noLinks) {
-            // The file system has no symbolic links; only the link to the newest file is missing.
+            // The file system does not support symlinks; only the link to the newest file is lost.
             return;
         }
     }

@@ -9,19 +9,19 @@ import java.util.Optional;
 /**
  * Log settings from the global flags.
  *
- * @param verbosity 0 to 4: debug lines from 1, trace lines from 3, those of libraries with 4
+ * @param verbosity 0 to 4: debug messages from 1, trace messages from 3, and library messages at 4
  * @param modules per-file verbosity
- * @param directory of log files; empty for none
- * @param alsoToStderr whether lines that go to files go to stderr as well
+ * @param directory log file directory; empty for none
+ * @param alsoToStderr whether lines written to files also go to stderr
  * @param stderrThreshold lines of at least this severity always go to stderr
- * @param maxFileBytes size at which a new file starts
- * @param maxFiles kept per severity
- * @param maxFileAge age at which a new file starts
+ * @param maxFileBytes size at which a file is rotated
+ * @param maxFiles number of files retained per severity
+ * @param maxFileAge age at which a file is rotated
  */
 public record LogSettings(
         int verbosity, ModuleVerbosity modules, boolean json, Optional<Path> directory, boolean alsoToStderr,
         Severity stderrThreshold, long maxFileBytes, int maxFiles, Duration maxFileAge) {
-    /** The verbosity at which there are no informational lines. */
+    /** Verbosity that suppresses informational messages. */
     static final int WARNINGS_ONLY = -1;
 
     private static final long MIB = 1 << 20;
@@ -35,7 +35,7 @@ public record LogSettings(
     /**
      * Reads the global flags.
      *
-     * @param quiet log warnings and errors only, unless {@code -v} is given
+     * @param quiet whether to log only warnings and errors, unless {@code -v} is given
      * @throws IllegalArgumentException if a value is invalid; the message names the flag
      */
     public static LogSettings of(FlagValues global, boolean quiet) {

@@ -5,8 +5,8 @@ import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.core.spi.ContextAwareBase;
 
 /**
- * Logback finds this class when the first logger is created, and so does not search for XML files. {@link Logging}
- * configures it when the flags are known; nothing logs before.
+ * Stops Logback from searching for XML configuration when the first logger is created. {@link Logging} configures it
+ * once the flags are parsed; nothing logs before then.
  */
 public final class LogbackConfigurator extends ContextAwareBase implements Configurator {
     @Override

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
-/** Configures the logging of the process, before the first line. */
+/** Configures process-wide logging before the first message. */
 public final class Logging {
     private static final String OURS = "dev.kelpfs";
     private static final int ALL_WITH_LIBRARIES = 4;
@@ -24,9 +24,9 @@ public final class Logging {
     private Logging() {}
 
     /**
-     * Configures logging. If it is called again (several servers in one process), the last settings count.
+     * Configures logging. If called again, as with several servers in one process, the last settings win.
      *
-     * @param err target of lines that do not go to files, and of those above the threshold for stderr
+     * @param err receives lines that are not written to files, and those at or above the stderr threshold
      */
     public static synchronized void start(LogSettings settings, PrintStream err) {
         ZoneId zone = ZoneId.systemDefault();
@@ -46,18 +46,18 @@ public final class Logging {
         root.addAppender(appender);
         // Ratis logs every lost connection with a stack trace; the masters log the important events themselves.
         if (!libraries) context.getLogger("org.apache.ratis").setLevel(Level.ERROR);
-        // Kafka repeats several times a second that a broker is away; the filer says it once.
+        // Kafka logs an unreachable broker several times per second; the filer logs it once.
         if (!libraries) context.getLogger("org.apache.kafka").setLevel(Level.ERROR);
-        // Reports each lost connection as an error. The gateway says once that events wait, and why.
+        // RabbitMQ logs every lost connection as an error; the gateway logs once that events are queued, and why.
         if (!libraries) context.getLogger("com.rabbitmq").setLevel(Level.OFF);
-        // Warns with each request that it leaves the length to the JDK.
+        // The Azure client warns on every request that it leaves the content length to the JDK.
         if (!libraries) context.getLogger("com.azure.core.http.jdk").setLevel(Level.ERROR);
-        // Ratis reports that its JMX bean is refused, which does no harm.
-        // It reports every client that goes away as an error. The SFTP server logs failures itself.
+        // SSHD logs every client disconnect as an error; the SFTP server logs real failures itself. Ratis logs a
+        // harmless JMX bean registration failure.
         if (!libraries) context.getLogger("org.apache.sshd").setLevel(Level.OFF);
         if (!libraries) context.getLogger("org.apache.ratis.util.JmxRegister").setLevel(Level.OFF);
-        // Netty warns if it finds no MAC address, which is not needed; on a machine without a network card that would
-        // be the first line of every command.
+        // Netty warns if it finds no MAC address, which it does not need. On a machine without a network card, that
+        // would be the first line of every command.
         for (String packagePrefix : libraries ? List.<String>of() : List.of("", "io.grpc.netty.shaded.")) {
             context.getLogger(packagePrefix + "io.netty.util.internal.MacAddressUtil").setLevel(Level.ERROR);
         }
@@ -88,7 +88,7 @@ public final class Logging {
         }
     }
 
-    /** Applies the verbosity of single source files. */
+    /** Applies per-file verbosity. */
     private static final class ModuleFilter extends TurboFilter {
         private final ModuleVerbosity modules;
 

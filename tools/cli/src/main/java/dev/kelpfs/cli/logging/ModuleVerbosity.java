@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
-/** Verbosity per source file: {@code Topology=2,Volume*=4}; the first pattern that matches a file's name counts. */
+/**
+ * Per-file verbosity, such as {@code Topology=2,Volume*=4}. The first pattern that matches the source file name wins.
+ */
 record ModuleVerbosity(List<Rule> rules) {
     record Rule(Pattern file, int verbosity) {}
 
@@ -13,7 +15,11 @@ record ModuleVerbosity(List<Rule> rules) {
         rules = List.copyOf(rules);
     }
 
-    /** @throws IllegalArgumentException if an item is not of the form {@code pattern=N} */
+    /**
+     * Parses the flag value.
+     *
+     * @throws IllegalArgumentException if an item is not of the form {@code pattern=N}
+     */
     static ModuleVerbosity parse(String text) {
         List<Rule> rules = new ArrayList<>();
         for (String item : text.split(",")) {
@@ -31,7 +37,11 @@ record ModuleVerbosity(List<Rule> rules) {
         return rules.isEmpty();
     }
 
-    /** @param loggerName full name of the class that logs */
+    /**
+     * Returns the verbosity for a logger, if a rule matches.
+     *
+     * @param loggerName fully qualified name of the logging class
+     */
     OptionalInt of(String loggerName) {
         String file = loggerName.substring(loggerName.lastIndexOf('.') + 1);
         for (Rule rule : rules) {

@@ -6,14 +6,14 @@ import java.util.Locale;
 import org.slf4j.Marker;
 import org.slf4j.MarkerFactory;
 
-/** The four severities of SeaweedFS, lowest first. */
+/** SeaweedFS's four severities, lowest first. */
 public enum Severity {
     INFO,
     WARNING,
     ERROR,
     FATAL;
 
-    /** Marks an error line as fatal: the process is about to end. */
+    /** Marks an error as fatal: the process is about to exit. */
     public static final Marker FATAL_MARKER = MarkerFactory.getMarker("FATAL");
 
     static Severity of(ILoggingEvent event) {
@@ -25,7 +25,7 @@ public enum Severity {
     }
 
     /**
-     * Reads the value of {@code -stderrthreshold}: a name or its number from 0.
+     * Parses the value of {@code -stderrthreshold}: a name or a zero-based number.
      *
      * @throws IllegalArgumentException if it is neither
      */

@@ -1,12 +1,12 @@
 /**
- * Log lines in SeaweedFS's form, so that existing log collectors and parsers continue to work. Start at
+ * Logging in SeaweedFS's format, so that existing log collectors and parsers keep working. Start at
  * {@link dev.kelpfs.cli.logging.Logging}.
  *
- * <p>All modules log through slf4j; this package configures logback in code, because reading an XML file costs more
- * than a tenth of the whole start. Each line names source file and line, which costs a stack walk of some microseconds;
- * that is acceptable, because only changes of state are logged. Files are written only when a directory is named with
- * {@code -logdir}; a server started by hand or in a container logs to stderr only and writes nothing to the temporary
- * directory.
+ * <p>All modules log through slf4j. This package configures logback in code, because parsing an XML file would take
+ * more than a tenth of startup time. Each line includes the source file and line number, which costs a stack walk of a
+ * few microseconds; that is acceptable because only state changes are logged. Log files are written only if
+ * {@code -logdir} is set, so a server started by hand or in a container logs only to stderr and writes nothing to the
+ * temporary directory.
  *
  * <p>Source: docs/protocol/command-line.md, Global flags and logging.
  */

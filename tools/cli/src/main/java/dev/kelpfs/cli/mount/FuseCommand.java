@@ -18,11 +18,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** {@code weed fuse}, as {@code mount(8)} and {@code fstab} call it. Source: docs/mount.md, At the start of the machine. */
+/**
+ * The {@code weed fuse} command, as invoked by {@code mount(8)} and {@code fstab}. Source: docs/mount.md, Mounting at
+ * boot.
+ */
 public final class FuseCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.text("o", "", "comma-separated weed mount flags: filer=…,filer.path=…")));
-    /** What mount(8) adds, and what always holds. */
+    /** Options that mount(8) adds, or that are always in effect. */
     private static final Set<String> WITHOUT_EFFECT = Set.of(
             "rw", "dev", "nodev", "suid", "nosuid", "exec", "noexec", "auto", "noauto", "user", "nouser", "users", "_netdev", "nofail",
             "defaults", "async", "atime", "noatime", "relatime", "allow_other", "default_permissions");
@@ -70,7 +73,7 @@ public final class FuseCommand implements Command {
     private static boolean mount(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
         List<String> arguments = new ArrayList<>(invocation.arguments());
         String options = invocation.flags().text("o");
-        // mount(8) gives the options after the directory.
+        // mount(8) passes the options after the directory.
         int at = arguments.indexOf("-o");
         if (at >= 0 && at + 1 < arguments.size()) {
             options = arguments.remove(at + 1);
@@ -82,7 +85,7 @@ public final class FuseCommand implements Command {
         List<String> command = new ArrayList<>(self());
         command.addAll(List.of("mount", "-dir=" + arguments.getLast()));
         for (String option : options.split(",")) flag(option).ifPresent(command::add);
-        // In a session of its own, so that it outlives the terminal.
+        // Run in a new session, so that the mount outlives the terminal.
         command.addFirst("setsid");
         Path log = Files.createDirectories(MountCommand.cache(invocation.context()))
                 .resolve("mount" + Path.of(arguments.getLast()).toAbsolutePath().toString().replace('/', '-') + ".log");
@@ -104,16 +107,16 @@ public final class FuseCommand implements Command {
         }
     }
 
-    /** This program, as it was started. */
+    /** Returns the command that launched this process. */
     private static List<String> self() throws IOException {
-        // Java tells of the arguments only if they are short.
+        // Read /proc, because Java reports the arguments only if they are short.
         List<String> words = List.of(Files.readString(Path.of("/proc/self/cmdline")).split("\0"));
         int name = words.indexOf("fuse");
         if (name < 1) throw new IOException("cannot determine how this process was launched; use weed mount");
         return words.subList(0, name);
     }
 
-    /** @return the flag of {@code weed mount} for an option; empty for those that mean nothing here */
+    /** Returns the {@code weed mount} flag for a mount option, or empty if the option is ignored. */
     static Optional<String> flag(String option) {
         String name = option.strip();
         if (name.isEmpty() || WITHOUT_EFFECT.contains(name)) return Optional.empty();

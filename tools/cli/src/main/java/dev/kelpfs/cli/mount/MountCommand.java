@@ -23,7 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** {@code weed mount}. Source: docs/mount.md, What programs can rely on. */
+/** The {@code weed mount} command. Source: docs/mount.md, Guarantees. */
 public final class MountCommand implements Command {
     private static final long DATA_BYTES = 64 << 20;
 
@@ -64,10 +64,10 @@ public final class MountCommand implements Command {
     private static boolean mount(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
         FlagValues flags = invocation.flags();
         ProcessContext context = invocation.context();
-        // Java tells of the arguments only if they are short.
+        // Read /proc, because Java reports the arguments only if they are short.
         List<String> command = List.of(Files.readString(Path.of("/proc/self/cmdline")).split("\0"));
         Restart restart = Restart.of(command, context.environment());
-        // To look into a directory that this process is to serve would be to wait for oneself.
+        // Accessing a directory that this process is about to serve would deadlock.
         Path directory = restart.hasConnection() ? LocalPath.of(flags.text("dir")).toAbsolutePath().normalize() : directory(flags);
         MountOptions options = MountFlags.options(flags, directory, cache(context));
         try (FilerClient filer = connect(invocation, tool);
@@ -91,7 +91,7 @@ public final class MountCommand implements Command {
         }
     }
 
-    /** Directory for what mounts keep on this machine. */
+    /** Returns the directory for mounts' local state. */
     static Path cache(ProcessContext context) {
         return context.home().map(home -> home.resolve(".cache/kelp")).orElse(context.temporaryDirectory().resolve("kelp"));
     }

@@ -19,11 +19,14 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The flags of {@code weed mount}. Source: docs/mount.md, What programs can rely on. */
+/** Flags for {@code weed mount}. Source: docs/mount.md, Guarantees. */
 final class MountFlags {
     private static final int MOST_CHUNK_MEBIBYTES = 64;
     private static final int MOST_BUFFER_MEBIBYTES = 1 << 20;
-    /** Data is copied on its way, and segments of files grow by doubling. */
+    /**
+     * The default write buffer is only this fraction of the heap, because data is copied in transit and file segments
+     * grow by doubling.
+     */
     private static final int USUAL_SHARE = 8;
     private static final int PERMISSIONS = 0777;
     private static final String PROFILING = "profiling; use jcmd and Flight Recorder";
@@ -90,7 +93,11 @@ final class MountFlags {
 
     private MountFlags() {}
 
-    /** @param cache where it keeps what cannot be stored, unless a flag says otherwise */
+    /**
+     * Builds the mount options from the flags.
+     *
+     * @param cache default directory for writes that cannot be stored
+     */
     static MountOptions options(FlagValues flags, Path directory, Path cache) throws WrongArgumentsException {
         if (!flags.isOn("defaultPermissions")) {
             throw new WrongArgumentsException("-defaultPermissions=false is not supported: only the kernel checks permissions");
@@ -158,7 +165,7 @@ final class MountFlags {
         }
     }
 
-    /** How long a request is tried while servers are away; at least a second. */
+    /** Returns how long a request is retried while servers are down; at least one second. */
     static Duration patience(FlagValues flags) {
         Duration given = flags.duration("readRetryTime");
         return given.compareTo(Duration.ofSeconds(1)) < 0 ? Duration.ofSeconds(1) : given;

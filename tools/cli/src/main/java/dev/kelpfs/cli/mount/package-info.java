@@ -1,4 +1,4 @@
-/** The commands that mount a filer as a directory. Start at {@link dev.kelpfs.cli.mount.MountCommand}. */
+/** Commands that mount a filer as a directory. Start at {@link dev.kelpfs.cli.mount.MountCommand}. */
 @NullMarked
 package dev.kelpfs.cli.mount;
 

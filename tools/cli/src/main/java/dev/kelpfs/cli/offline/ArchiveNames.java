@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Names of entries in an archive. File names come from clients and must not write outside the directory when the
- * archive is unpacked, so names are never absolute and have no {@code ..}. Pure.
+ * Sanitizes archive entry names. File names come from clients and must not escape the target directory on extraction,
+ * so entry names are never absolute and never contain {@code ..}. Stateless.
  */
 final class ArchiveNames {
-    /** Extensions of the most common MIME types, for files whose name has none. */
+    /** Extensions for the most common MIME types, used for files whose name has none. */
     private static final Map<String, String> EXTENSIONS = Map.ofEntries(
             Map.entry("image/jpeg", ".jpg"), Map.entry("image/png", ".png"), Map.entry("image/gif", ".gif"),
             Map.entry("image/webp", ".webp"), Map.entry("image/svg+xml", ".svg"), Map.entry("image/tiff", ".tiff"),
@@ -23,7 +23,7 @@ final class ArchiveNames {
 
     private ArchiveNames() {}
 
-    /** The name without empty parts, {@code ..} and unprintable characters. */
+    /** Returns the name without empty components, {@code ..} or unprintable characters. */
     static String safe(String name) {
         List<String> parts = new ArrayList<>();
         for (String part : name.split("/")) {
@@ -40,12 +40,12 @@ final class ArchiveNames {
         return plain.toString();
     }
 
-    /** Appends {@code .gz} unless the name ends in it. */
+    /** Appends {@code .gz} unless the name already ends with it. */
     static String compressed(String name) {
         return name.endsWith(".gz") ? name : name + ".gz";
     }
 
-    /** The value of the field {@code Ext}: an extension for the MIME type, if the name has none. */
+    /** Returns the value of the {@code Ext} field: an extension for the MIME type, if the name has none. */
     static String extension(String name, String mime) {
         String last = name.substring(name.lastIndexOf('/') + 1);
         if (last.lastIndexOf('.') > 0) return "";

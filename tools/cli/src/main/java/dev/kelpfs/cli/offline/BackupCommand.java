@@ -34,7 +34,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** {@code weed backup}: a copy of one volume in a local directory. Source: docs/protocol/command-line.md, Commands. */
+/**
+ * The {@code weed backup} command, which copies one volume to a local directory. Source: docs/protocol/command-line.md,
+ * Commands.
+ */
 public final class BackupCommand implements Command {
     private static final int LOOKUP_SECONDS = 10;
 
@@ -122,7 +125,7 @@ public final class BackupCommand implements Command {
         }
     }
 
-    /** The servers that have the volume, by the first master that knows. */
+    /** Returns the servers that hold the volume, according to the first master that knows it. */
     private static List<ServerAddress> locate(List<ServerAddress> masters, VolumeId id, String collection, RpcChannels channels)
             throws IOException {
         LookupVolumeRequest request =

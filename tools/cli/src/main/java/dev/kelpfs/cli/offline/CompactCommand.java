@@ -29,8 +29,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * {@code weed compact}: a vacuum of one volume without a server. Source: docs/protocol/command-line.md, Tools for a stopped
- * server.
+ * The {@code weed compact} command, which vacuums one volume offline. Source: docs/protocol/command-line.md, Offline
+ * tools.
  */
 public final class CompactCommand implements Command {
     private static final int BYTES_OF_MIB_SHIFT = 20;

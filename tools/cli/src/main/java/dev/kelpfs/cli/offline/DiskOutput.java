@@ -8,7 +8,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** Writes a new file that gets its name only when it is complete and synced; until then it is called {@code <name>.part}. */
+/** Writes a file as {@code <name>.part}, and renames it to its final name only once it is complete and synced. */
 final class DiskOutput extends OutputStream {
     private static final int PIECE_BYTES = 1 << 18;
 
@@ -52,7 +52,7 @@ final class DiskOutput extends OutputStream {
         piece.clear();
     }
 
-    /** Renames the complete file to its final name; replaces an existing file. */
+    /** Syncs the file and renames it to its final name, replacing any existing file. */
     void complete() throws IOException {
         flushPiece();
         file.sync();
@@ -63,7 +63,7 @@ final class DiskOutput extends OutputStream {
         complete = true;
     }
 
-    /** Removes the file unless it is complete. */
+    /** Deletes the file unless it was completed. */
     @Override
     public void close() throws IOException {
         if (complete) return;

@@ -24,8 +24,8 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * {@code weed export}: lists the files of a volume or writes them to a tar. Source: docs/protocol/command-line.md, Tools for a
- * stopped server.
+ * The {@code weed export} command, which lists a volume's files or writes them to a tar archive. Source:
+ * docs/protocol/command-line.md, Offline tools.
  */
 public final class ExportCommand implements Command {
     private static final String STDOUT = "-";
@@ -134,7 +134,7 @@ public final class ExportCommand implements Command {
         }
     }
 
-    /** Writes bytes to stdout and reports errors, which a print stream hides, for example when the reader has ended. */
+    /** Writes to stdout and surfaces errors that a print stream would swallow, such as a broken pipe. */
     private static final class CheckedOutput extends OutputStream {
         private final PrintStream out;
 

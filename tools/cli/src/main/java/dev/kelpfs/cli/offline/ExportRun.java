@@ -10,7 +10,7 @@ import dev.kelpfs.storage.repair.VolumeScan;
 import java.io.IOException;
 import java.util.OptionalLong;
 
-/** Scans a volume once and passes the selected files to a sink. Used by one thread. */
+/** Scans a volume once and passes the selected files to a sink. Not thread-safe. */
 final class ExportRun {
     private final ProcessContext context;
     private final ToolRun tool;
@@ -29,10 +29,10 @@ final class ExportRun {
     }
 
     /**
-     * Which files are exported.
+     * Selects the files to export.
      *
-     * @param sinceEpochSeconds skip files with an earlier modification time
-     * @param deleted include deleted and overwritten files
+     * @param sinceEpochSeconds files modified before this time are skipped
+     * @param deleted whether to include deleted and overwritten files
      * @param limit maximum number of files
      */
     record Choice(OptionalLong sinceEpochSeconds, boolean deleted, long limit) {
@@ -43,9 +43,10 @@ final class ExportRun {
     }
 
     /**
-     * Runs the scan. Returns false if some file could not be read, which was reported.
+     * Runs the scan.
      *
-     * @param isArchive whether contents are exported, and not only a list of files
+     * @param isArchive whether contents are exported rather than only listed
+     * @return false if any file was unreadable; each one has been reported
      */
     boolean into(ExportSink sink, boolean isArchive) throws IOException {
         scan.warnings().forEach(tool::say);

@@ -2,9 +2,14 @@ package dev.kelpfs.cli.offline;
 
 import java.io.IOException;
 
-/** The target of exported files. */
+/** A destination for exported files. */
 interface ExportSink {
-    /** @throws dev.kelpfs.storage.needle.DamagedRecordException if the file cannot be read; nothing of it is written then */
+    /**
+     * Exports one file.
+     *
+     * @throws dev.kelpfs.storage.needle.DamagedRecordException if the file is unreadable, in which case none of it is
+     *     written
+     */
     void take(ExportedFile file) throws IOException;
 
     /** Called after the last file. */

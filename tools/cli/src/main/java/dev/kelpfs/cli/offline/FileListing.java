@@ -10,7 +10,10 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 
-/** Lists files: a header and one tab separated line for each file, as SeaweedFS does, or one JSON object for each line. */
+/**
+ * Lists files, either as a header and one tab-separated line per file, as SeaweedFS does, or as one JSON object per
+ * line.
+ */
 final class FileListing implements ExportSink {
     static final DateTimeFormatter LOCAL_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss");
 
@@ -45,7 +48,7 @@ final class FileListing implements ExportSink {
                 Boolean.toString(!record.isLive()), Long.toString(record.offset()), Long.toString(record.end()));
     }
 
-    /** Replaces characters of a name that would end a cell or a line. */
+    /** Escapes characters that would end a cell or a line. */
     private static String cell(String text) {
         return text.replace("\\", "\\\\").replace("\t", "\\t").replace("\n", "\\n").replace("\r", "\\r");
     }

@@ -8,9 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Creates names of exported files from a template with fields, such as
- * <code>{{.Mime}}/{{.Id}}_{{.Name}}{{.Ext}}</code>. The fields are those of SeaweedFS; other template features are
- * refused. Pure.
+ * Builds exported file names from a template such as <code>{{.Mime}}/{{.Id}}_{{.Name}}{{.Ext}}</code>. The fields match
+ * SeaweedFS's; other template features are rejected. Has no side effects.
  */
 final class FileNameTemplate {
     static final String DEFAULT = "{{.Id}}_{{.Name}}{{.Ext}}";
@@ -20,7 +19,7 @@ final class FileNameTemplate {
 
     private enum Field { ID, NAME, MIME, KEY, EXT }
 
-    /** Text, or a field. */
+    /** Literal text or a field reference. */
     private sealed interface Part {
         record Text(String text) implements Part {}
 
@@ -28,11 +27,11 @@ final class FileNameTemplate {
     }
 
     /**
-     * The values of the fields.
+     * The field values for one file.
      *
-     * @param id the key as a decimal number
-     * @param key the file id, as in {@code 3,01637037d6}
-     * @param extension with its dot; empty if the name has one, or none is known for the MIME type
+     * @param id the needle key in decimal
+     * @param key the file id, such as {@code 3,01637037d6}
+     * @param extension includes the dot; empty if the name already has one, or none is known for the MIME type
      */
     record Values(String id, String name, String mime, String key, String extension) {}
 
@@ -71,7 +70,7 @@ final class FileNameTemplate {
         throw new WrongArgumentsException("-fileNameFormat supports only the fields Id, Name, Ext, Mime and Key, got {{." + name + "}}");
     }
 
-    /** True if two different files always get different names. */
+    /** Returns whether distinct files always get distinct names. */
     boolean isUnique() {
         return parts.contains(new Part.Value(Field.ID)) || parts.contains(new Part.Value(Field.KEY));
     }

@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** {@code weed fix}: rebuilds index files from data files. Source: docs/protocol/command-line.md, Tools for a stopped server. */
+/**
+ * The {@code weed fix} command, which rebuilds index files from data files. Source: docs/protocol/command-line.md,
+ * Offline tools.
+ */
 public final class FixCommand implements Command {
     private static final String DAT = ".dat";
     private static final String NO_CODING = "offline repair of erasure-coded volumes";
@@ -126,7 +129,7 @@ public final class FixCommand implements Command {
         }
     }
 
-    /** The volumes to fix, by directory. */
+    /** Returns the volumes to fix, by directory. */
     private static Map<Path, List<VolumeFiles>> chosen(Invocation invocation) throws IOException, WrongArgumentsException {
         CollectionName collection = VolumeFileFlags.collection(invocation);
         long id = invocation.flags().integer("volumeId");

@@ -8,7 +8,9 @@ import dev.kelpfs.storage.repair.IndexFix.Findings;
 import java.io.PrintStream;
 import java.util.function.Consumer;
 
-/** Reports the result for each volume: a line of text with errors on stderr, or one JSON object on each line. */
+/**
+ * Reports the result for each volume, either as a line of text with errors on stderr, or as one JSON object per line.
+ */
 final class FixReport {
     private final PrintStream out;
     private final ToolRun tool;

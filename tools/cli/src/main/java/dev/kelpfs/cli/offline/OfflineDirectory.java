@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A data directory that this process has locked, so that no server uses its volumes. Work on its volumes runs on the
+ * A data directory that this process has locked, so that no server can use its volumes. Volume operations run on the
  * calling thread.
  */
 final class OfflineDirectory implements AutoCloseable {
@@ -27,9 +27,9 @@ final class OfflineDirectory implements AutoCloseable {
     }
 
     /**
-     * Locks a directory whose volumes will be changed.
+     * Locks a directory whose volumes will be modified.
      *
-     * @throws IOException if another process uses it; the message names it and says what to do
+     * @throws IOException if another process is using it; the message identifies the process and explains what to do
      */
     static OfflineDirectory lock(ProcessContext process, Path directory) throws IOException {
         Disk disk = process.disk().get();
@@ -39,7 +39,7 @@ final class OfflineDirectory implements AutoCloseable {
     }
 
     /**
-     * Locks a directory whose volumes will only be read. A directory that cannot be written, such as a read-only copy,
+     * Locks a directory whose volumes will only be read. A directory that is not writable, such as a read-only copy,
      * needs no lock.
      */
     static OfflineDirectory lockForReading(ProcessContext process, Path directory) throws IOException {
@@ -63,7 +63,7 @@ final class OfflineDirectory implements AutoCloseable {
         return new VolumeContext(disk, process.clock(), Runnable::run, process.random().get());
     }
 
-    /** The context for opening its volumes. */
+    /** Returns the context for opening the directory's volumes. */
     VolumeContext context() {
         return context;
     }

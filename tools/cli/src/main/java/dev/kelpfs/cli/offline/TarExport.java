@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
-/** Writes files to a tar archive, with their content as stored. Each one is verified before a byte of it is written. */
+/** Writes files to a tar archive with their content as stored. Each file is verified before any of it is written. */
 final class TarExport implements ExportSink {
     private final TarWriter tar;
     private final FileNameTemplate template;
@@ -28,7 +28,7 @@ final class TarExport implements ExportSink {
                 Long.toUnsignedString(file.record().key().bits()), metadata.name(), metadata.mime(), file.id().toString(),
                 ArchiveNames.extension(metadata.name(), metadata.mime()))));
         if (metadata.isCompressed()) name = ArchiveNames.compressed(name);
-        // Deleted versions get other names, so that none replaces the live file when the archive is unpacked.
+        // Rename deleted versions, so that they do not overwrite the live file on extraction.
         return file.record().isLive() ? name : "deleted/" + file.record().offset() + "_" + name.replace('/', '_');
     }
 

@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Writes files as a tar archive. What the fixed fields of a header have no room for stands in an extended header before it, which all
- * programs of the last twenty years read. For one thread.
+ * Writes a tar archive. Values that do not fit the fixed header fields go into a preceding pax extended header, which
+ * every tool from the last twenty years can read. Not thread-safe.
  *
  * <p>Source: https://pubs.opengroup.org/onlinepubs/9699919799/utilities/pax.html, Extended Description.
  */
@@ -24,7 +24,7 @@ final class TarWriter {
     private static final byte EXTENDED_HEADER = 'x';
 
     private final OutputStream out;
-    /** Bytes of the file that are still to come. */
+    /** Remaining bytes of the current file. */
     private long left;
     private int padding;
 
@@ -32,12 +32,16 @@ final class TarWriter {
         this.out = out;
     }
 
-    /** Begins a file, whose content {@link #write} has to bring completely. @param modified in seconds since 1970, not negative */
+    /**
+     * Starts a file, whose entire content must then be passed to {@link #write}.
+     *
+     * @param modified modification time in seconds since the epoch; must not be negative
+     */
     void begin(String name, long bytes, long modified) throws IOException {
         if (left != 0) throw new IllegalStateException(left + " bytes are missing from the file before " + name);
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
         Map<String, String> extended = new LinkedHashMap<>();
-        // Bytes above 127 have no fixed meaning in the old header.
+        // Bytes above 127 have no defined meaning in the ustar header.
         if (text.length > NAME_BYTES || text.length != name.length()) extended.put("path", name);
         if (bytes > MOST_OCTAL) extended.put("size", Long.toString(bytes));
         if (modified > MOST_OCTAL) extended.put("mtime", Long.toString(modified));
@@ -61,7 +65,7 @@ final class TarWriter {
         padding = 0;
     }
 
-    /** Ends the archive, and leaves the stream open. */
+    /** Finishes the archive without closing the stream. */
     void finish() throws IOException {
         if (left != 0) throw new IllegalStateException(left + " bytes are missing from the last file");
         out.write(new byte[2 * BLOCK]);
@@ -72,7 +76,7 @@ final class TarWriter {
         return (int) (-bytes & BLOCK - 1);
     }
 
-    /** Each record begins with its own length, which counts the digits of that length, too. */
+    /** Encodes pax records. Each starts with its length, which includes the digits of the length itself. */
     private static byte[] records(Map<String, String> values) {
         ByteArrayOutputStream records = new ByteArrayOutputStream();
         values.forEach((key, value) -> {
@@ -103,7 +107,7 @@ final class TarWriter {
         return header;
     }
 
-    /** Digits with leading zeros, and a byte 0 at the end. */
+    /** Writes a zero-padded, NUL-terminated octal number. */
     private static void octal(byte[] header, int at, int length, long number) {
         header[at + length - 1] = 0;
         for (int i = at + length - 2; i >= at; i--) {

@@ -13,13 +13,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Flags that select one volume or several. */
+/** Flags that select one or more volumes. */
 final class VolumeFileFlags {
     static final Flag INDEX_DIRECTORY =
             Flag.text("dir.idx", "", "index directory, if the volume server uses a separate one");
     static final Flag COLLECTION = Flag.text("collection", "", "the volume's collection; empty for the default collection");
 
-    /** Flags that name one volume. */
+    /** Flags that identify a single volume. */
     static final List<Flag> ONE = List.of(
             Flag.text("dir", ".", "directory that contains the volume's files"),
             INDEX_DIRECTORY,
@@ -28,7 +28,7 @@ final class VolumeFileFlags {
 
     private VolumeFileFlags() {}
 
-    /** The one volume that the flags name. */
+    /** Returns the single volume that the flags identify. */
     static VolumeFiles one(Invocation invocation) throws WrongArgumentsException, IOException {
         long id = invocation.flags().integer("volumeId");
         if (id < 1) throw new WrongArgumentsException("-volumeId must be at least 1" + (id == -1 ? "" : ", got " + id));

@@ -1,10 +1,9 @@
 /**
- * Tools that work on the files of a volume while no server serves it: {@code fix}, {@code compact} and {@code export},
- * one file each. The module {@code storage} does the work on the files; this package has the flags, the lock, progress
- * and output.
+ * Offline volume tools: {@code fix}, {@code compact} and {@code export}, each in one file. The {@code storage} module
+ * does the work on the files; this package handles flags, locking, progress and output.
  *
- * <p>Start at {@link dev.kelpfs.cli.offline.OfflineDirectory}, which keeps servers out. Source: docs/protocol/command-line.md,
- * Tools for a stopped server.
+ * <p>Start at {@link dev.kelpfs.cli.offline.OfflineDirectory}, which locks servers out. Source:
+ * docs/protocol/command-line.md, Offline tools.
  */
 @NullMarked
 package dev.kelpfs.cli.offline;

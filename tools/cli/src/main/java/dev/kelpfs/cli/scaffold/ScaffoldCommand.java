@@ -16,9 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** {@code weed scaffold}. Source: docs/protocol/command-line.md, Other commands. */
+/** The {@code weed scaffold} command. Source: docs/protocol/command-line.md, Other commands. */
 public final class ScaffoldCommand implements Command {
-    /** Names of the samples, as {@code -config} takes them. */
+    /** Sample names accepted by {@code -config}. */
     static final List<String> SAMPLES = List.of(
             "filer", "notification", "replication", "security", "master", "volume", "shell", "credential", "admin");
 
@@ -83,7 +83,7 @@ public final class ScaffoldCommand implements Command {
         });
     }
 
-    /** The text of one of {@link #SAMPLES}. */
+    /** Returns the text of one of the {@link #SAMPLES}. */
     static String sample(String name) throws IOException {
         try (InputStream in = ScaffoldCommand.class.getResourceAsStream(name + ".toml")) {
             if (in == null) throw new IOException("sample " + name + ".toml is missing from this build");

@@ -1,6 +1,6 @@
 /**
- * The sub-command {@code scaffold} and its samples, which lie beside it as resources: every key of every configuration file
- * with its default and what it is for. A test holds them against the keys that are known.
+ * The {@code scaffold} subcommand and its sample files, which are stored next to it as resources. They list every key
+ * of every configuration file with its default and purpose. A test checks them against the known keys.
  */
 @NullMarked
 package dev.kelpfs.cli.scaffold;

@@ -19,7 +19,9 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** {@code weed admin}: the console alone. Source: docs/protocol/command-line.md, weed admin. */
+/**
+ * The {@code weed admin} command, which runs a standalone console. Source: docs/protocol/command-line.md, weed admin.
+ */
 public final class AdminCommand implements ServingCommand {
     private static final FlagTable FLAGS = FlagTable.of(flagList());
 

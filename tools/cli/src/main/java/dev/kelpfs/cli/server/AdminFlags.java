@@ -3,11 +3,11 @@ package dev.kelpfs.cli.server;
 import dev.kelpfs.flags.Flag;
 import java.util.List;
 
-/** The flags of the console. Source: docs/protocol/command-line.md, weed admin. */
+/** Console flags. Source: docs/protocol/command-line.md, weed admin. */
 final class AdminFlags {
     private static final String ROLES = "read-only logins (create a user with the kelp:Read policy instead)";
 
-    /** What {@code weed admin} has by these names, and a process with other servers by {@code admin.} and these names. */
+    /** Flags that {@code weed admin} takes under these names, and a combined server with the prefix {@code admin.}. */
     static final List<Flag> SHARED = List.of(
             Flag.integer("port", 23646, "console port"),
             Flag.text("ip.bind", "", "listen address; empty uses -ip.bind if given, otherwise localhost only"),
@@ -17,7 +17,7 @@ final class AdminFlags {
             Flag.text("s3.url", "", "public URL of the S3 gateway for links, such as https://s3.example.com"),
             Flag.toggle("readOnly", false, "reject all changes"));
 
-    /** Logins beside the keys of S3, under the names that they have in {@code weed mini}. */
+    /** Flags for logins other than S3 access keys, under their {@code weed mini} names. */
     static final List<Flag> LOGINS = List.of(
             Flag.text("user", "admin", "user name for a login in addition to S3 access keys"),
             Flag.text("password", "", "password for that login; empty disables it").secret(),

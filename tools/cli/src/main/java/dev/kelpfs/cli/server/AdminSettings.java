@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
-/** The settings of the console. Source: docs/protocol/command-line.md, weed admin. */
+/** Console settings. Source: docs/protocol/command-line.md, weed admin. */
 final class AdminSettings {
     static final String KIND = "console";
     static final String ROLE = "admin";
@@ -27,10 +27,10 @@ final class AdminSettings {
     private AdminSettings() {}
 
     /**
-     * The ports. Only this machine reaches them, unless the flags say otherwise.
+     * Returns the listener settings. The ports are bound to localhost unless the flags specify otherwise.
      *
-     * @param process address to listen on that was given for the whole process; empty if none was
-     * @param advertised name of this machine for others
+     * @param process the process-wide listen address; empty if none was given
+     * @param advertised this machine's advertised name
      */
     static ServerSettings server(ScopedFlags flags, String process, String advertised, OptionalInt metrics, SecuritySettings security)
             throws StartException {
@@ -53,12 +53,16 @@ final class AdminSettings {
         }
     }
 
-    /** A login by the flags; empty without a password. */
+    /** Returns the login configured by flags, or empty if there is no password. */
     static Optional<ConsoleConfig.Login> login(String user, String password) {
         return user.isEmpty() || password.isEmpty() ? Optional.empty() : Optional.of(new ConsoleConfig.Login(user, password));
     }
 
-    /** The address of an S3 gateway. @param flag its name; empty if it has no value */
+    /**
+     * Returns an S3 gateway URL from a flag, or empty if the flag has no value.
+     *
+     * @param flag the flag name
+     */
     static Optional<URI> gateway(ScopedFlags flags, String flag) throws StartException {
         String url = flags.text(flag);
         if (url.isEmpty()) return Optional.empty();
@@ -66,12 +70,20 @@ final class AdminSettings {
         throw new StartException("-" + flags.name(flag) + " must be a URL such as https://s3.example.com, got " + url);
     }
 
-    /** Uses the filer in this process, which must start first. @param link gets the address that logs in once */
+    /**
+     * Uses the filer in this process, which must start first.
+     *
+     * @param link gets the address that logs in once
+     */
     static Component component(ConsoleConfig config, Consumer<String> link) {
         return new Component(KIND, ROLE, context -> started(ConsoleServer.start(config, context.files(), context.environment()), link));
     }
 
-    /** @param filers in other processes; none for those that the masters know */
+    /**
+     * Creates a console for filers in other processes.
+     *
+     * @param filers the filer addresses; empty discovers them through the masters
+     */
     static Component component(ConsoleConfig config, List<ServerAddress> filers, Consumer<String> link) {
         return new Component(KIND, ROLE, context -> started(ConsoleServer.start(config, filers, context.environment()), link));
     }

@@ -26,7 +26,7 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The settings of the servers that {@code weed server} starts. Source: docs/protocol/command-line.md, weed server. */
+/** Settings for the servers that {@code weed server} starts. Source: docs/protocol/command-line.md, weed server. */
 final class CombinedSettings {
     private static final int VOLUMES_FOR_BUCKETS = 10_000;
 
@@ -62,13 +62,13 @@ final class CombinedSettings {
         this.dataDirectories = directories.prepareAll("dir", flags.text("dir"));
     }
 
-    /** Where files and names are kept, for people. */
+    /** Describes where data and metadata are stored, for display. */
     String place() {
         String paths = dataDirectories.stream().map(path -> path.toAbsolutePath().normalize().toString()).collect(Collectors.joining(", "));
         return flags.text("dir").isEmpty() ? paths + ", which many systems clear at boot; use -dir to choose another location" : paths;
     }
 
-    /** Empty with {@code -master=false}. */
+    /** Returns the master settings, or empty with {@code -master=false}. */
     Optional<MasterConfig> master() throws StartException {
         boolean singleMaster = flags.text("master.peers").equals("none");
         if (!flags.isOn("master")) {
@@ -79,7 +79,7 @@ final class CombinedSettings {
                 masterHosts.settings(masterFlags, metricsPort(), security), masterDirectory(), !flags.isOn("disableHttp")));
     }
 
-    /** Empty with {@code -volume=false}. */
+    /** Returns the volume server settings, or empty with {@code -volume=false}. */
     Optional<VolumeServerConfig> volume() throws StartException {
         if (!flags.isOn("volume")) return Optional.empty();
         VolumeSettings settings = new VolumeSettings(volumeFlags, configuration);
@@ -92,13 +92,12 @@ final class CombinedSettings {
                 flags.text("rack"),
                 VolumeCommand.idle(common),
                 preStop(settings)));
-        // Each bucket, collection and time to live has its own volumes, and the default of eight is enough for one
-        // only.
+        // Each bucket, collection and TTL needs separate volumes, and the default of eight is only enough for one.
         boolean needsMany = hasFiler(flags);
         return Optional.of(needsMany && !volumeFlags.isGiven("max") ? config.withMaxVolumes(VOLUMES_FOR_BUCKETS) : config);
     }
 
-    /** Empty unless {@code -filer} or a service that needs a filer is on. */
+    /** Returns the filer settings, or empty unless {@code -filer} or a service that needs a filer is enabled. */
     Optional<FilerConfig> filer() throws StartException {
         if (!hasFiler(flags)) return Optional.empty();
         boolean isAlone = !flags.isOn("master") && !flags.isOn("volume");
@@ -113,7 +112,7 @@ final class CombinedSettings {
         return flags.isOn("filer") || flags.isOn("s3") || flags.isOn("webdav") || flags.isOn("sftp") || flags.isOn("admin");
     }
 
-    /** Empty unless {@code -s3} is on. */
+    /** Returns the S3 gateway settings, or empty unless {@code -s3} is set. */
     Optional<S3Config> s3() throws StartException {
         if (!flags.isOn("s3")) return Optional.empty();
         ScopedFlags s3Flags = new ScopedFlags(flags, ServerCommand.S3);
@@ -122,21 +121,25 @@ final class CombinedSettings {
                 .withBuckets(S3Settings.items(buckets)));
     }
 
-    /** Empty unless {@code -webdav} is on. */
+    /** Returns the WebDAV settings, or empty unless {@code -webdav} is set. */
     Optional<WebDavConfig> webDav() throws StartException {
         if (!flags.isOn("webdav")) return Optional.empty();
         return Optional.of(WebDavSettings.config(
                 new ScopedFlags(flags, ServerCommand.WEBDAV), context, otherHosts, security, identities()));
     }
 
-    /** Empty unless {@code -sftp} is on. */
+    /** Returns the SFTP settings, or empty unless {@code -sftp} is set. */
     Optional<SftpConfig> sftp() throws StartException {
         if (!flags.isOn("sftp")) return Optional.empty();
         return Optional.of(SftpSettings.config(
                 new ScopedFlags(flags, ServerCommand.SFTP), context, otherHosts, security, identities()));
     }
 
-    /** Empty unless {@code -admin} is on. @param gateway in this process, once it has started */
+    /**
+     * Returns the console settings, or empty unless {@code -admin} is set.
+     *
+     * @param gateway the in-process S3 gateway, once it has started
+     */
     Optional<ConsoleConfig> console(Supplier<Optional<URI>> gateway) throws StartException {
         if (!flags.isOn("admin")) return Optional.empty();
         ScopedFlags own = new ScopedFlags(flags, ServerCommand.ADMIN);
@@ -148,7 +151,7 @@ final class CombinedSettings {
                 AdminSettings.options(own, AdminSettings.login(own.text("user"), own.text("password")), configuration, context.files())));
     }
 
-    /** Those of the S3 gateway, because all gateways have the same users. */
+    /** Returns the S3 gateway's identities, which all gateways share. */
     private Identities identities() throws StartException {
         return S3Settings.identities(new ScopedFlags(flags, ServerCommand.S3), context);
     }
@@ -166,15 +169,15 @@ final class CombinedSettings {
     }
 
     /**
-     * The pause before the stop gives clients time to learn from the master that this server leaves. If the only master
-     * stops together with it, the pause is useless and made only if the flag is set.
+     * Returns the pre-stop delay, which gives clients time to learn from the master that this server is leaving. If the
+     * only master stops at the same time, the delay is pointless and applies only if the flag is set explicitly.
      */
     private Duration preStop(VolumeSettings settings) throws StartException {
         boolean useless = flags.isOn("master") && masters().size() == 1 && !volumeFlags.isGiven("preStopSeconds");
         return useless ? Duration.ZERO : settings.preStop();
     }
 
-    /** One port serves the metrics of the whole process: that of the master if there is one. */
+    /** Returns the metrics port. One port serves the whole process; it belongs to the master if there is one. */
     private int metricsPort() throws StartException {
         return common.optionalPort("metricsPort");
     }

@@ -8,12 +8,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One server of a process, with checked settings, ready to start.
+ * One server in a process, with validated settings and ready to start.
  *
- * @param kind name of the server for messages
- * @param role selects its certificates: the section {@code grpc.<role>} and {@code https.<role>} of
- *     {@code security.toml}
- * @param companions start after the server
+ * @param kind the server's name in messages
+ * @param role selects its certificates: sections {@code grpc.<role>} and {@code https.<role>} of {@code security.toml}
+ * @param companions started after the server
  */
 record Component(String kind, String role, ServerFactory factory, List<Companion> companions) {
     Component {
@@ -24,7 +23,7 @@ record Component(String kind, String role, ServerFactory factory, List<Companion
         this(kind, role, factory, List.of());
     }
 
-    /** The same, whose running server others in this process use. */
+    /** Returns a copy that hands the started server to other components in this process. */
     Component startedInto(Consumer<Server> user) {
         return new Component(kind, role, context -> {
             Server server = factory.start(context);
@@ -33,10 +32,14 @@ record Component(String kind, String role, ServerFactory factory, List<Companion
         }, companions);
     }
 
-    /** A client of a server in the same process, which starts after it and is closed before any server. */
+    /** An in-process client of a server. It starts after that server and is closed before any server. */
     @FunctionalInterface
     interface Companion {
-        /** @throws IOException if it cannot start; the message is for the user */
+        /**
+         * Starts the companion.
+         *
+         * @throws IOException if it cannot start; the message is user-facing
+         */
         AutoCloseable start(Server server, ServerEnvironment environment) throws IOException;
     }
 }

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reloads the settings that need no restart when HUP comes: white list, token keys and certificates; certificates every
- * few hours too. Invalid settings change nothing. Safe for all threads.
+ * On SIGHUP, reloads the settings that do not need a restart: the white list, token keys and certificates. Certificates
+ * are also reloaded every few hours. Invalid settings change nothing. Thread-safe.
  *
  * <p>Source: docs/protocol/command-line.md, Signals.
  */
@@ -23,24 +23,28 @@ final class ConfigurationReloader implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigurationReloader.class);
 
     /**
-     * One server.
+     * One server's reload hooks.
      *
-     * @param guardBy applies white list and keys; throws {@link IllegalArgumentException} and changes nothing if they
-     *     are invalid
-     * @param reload what else the server does at HUP
+     * @param applySecurity applies the white list and keys; throws {@link IllegalArgumentException} and changes nothing
+     *     if they are invalid
+     * @param reload any other action that the server takes on SIGHUP
      */
     private record Part(Consumer<SecuritySettings> guardBy, Runnable reload) {}
 
     private final ServerConfiguration configuration;
     private final String whiteList;
     private final PeriodicTask certificates;
-    /** Guarded by this, as the next. */
+    /** Guarded by {@code this}, as is the next field. */
     @GuardedBy("this")
     private final List<Part> parts = new ArrayList<>();
     @GuardedBy("this")
     private @Nullable SecuritySettings latest;
 
-    /** @param whiteList of the command line */
+    /**
+     * Creates a reloader.
+     *
+     * @param whiteList the white list from the command line
+     */
     ConfigurationReloader(ServerConfiguration configuration, String whiteList, Ticker ticker) {
         this.configuration = configuration;
         this.whiteList = whiteList;
@@ -49,13 +53,13 @@ final class ConfigurationReloader implements AutoCloseable {
         if (configuration.tls().isUsed()) certificates.start();
     }
 
-    /** Adds a server that has started; if HUP came during its start, it gets the reloaded settings. */
+    /** Registers a started server. If SIGHUP arrived while it was starting, it gets the reloaded settings. */
     synchronized void add(Consumer<SecuritySettings> guardBy, Runnable reload) {
         parts.add(new Part(guardBy, reload));
         if (latest != null) guardBy.accept(latest);
     }
 
-    /** Reloads; called when HUP comes. */
+    /** Reloads the settings. Called on SIGHUP. */
     void run() {
         List<Part> running;
         synchronized (this) {
@@ -72,7 +76,7 @@ final class ConfigurationReloader implements AutoCloseable {
             Configuration fresh = configuration.readAgain();
             fresh.warnings().forEach(warning -> LOG.warn("{}", warning));
             SecuritySettings security = SecuritySettings.of(fresh, whiteList);
-            // All servers get the same settings, so if they are invalid, the first server refuses them and none has
+            // All servers get the same settings, so if they are invalid, the first server rejects them before any has
             // changed.
             parts.forEach(part -> part.guardBy().accept(security));
             latest = security;

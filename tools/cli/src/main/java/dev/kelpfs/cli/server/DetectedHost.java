@@ -9,14 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The address that a server uses for itself if none is set: the first IPv4 address of an interface that is up and no
- * loopback, else an IPv6 address that is not link-local, else {@code localhost}. Source: docs/protocol/command-line.md,
- * Addresses and ports.
+ * Detects the address that a server advertises if none is configured: the first non-loopback IPv4 address of an
+ * interface that is up, otherwise an IPv6 address that is not link-local, otherwise {@code localhost}. Source:
+ * docs/protocol/command-line.md, Addresses and ports.
  */
 public final class DetectedHost {
     private DetectedHost() {}
 
-    /** Looks at the interfaces of this machine. */
+    /** Detects the address from this machine's network interfaces. */
     public static String find() {
         List<InetAddress> addresses = new ArrayList<>();
         try {

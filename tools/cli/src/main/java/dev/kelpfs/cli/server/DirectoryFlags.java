@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Prepares the directories that flags name: a leading {@code ~} stands for a home directory, and missing directories
- * are created with their parents.
+ * Prepares directories given by flags: expands a leading {@code ~} to a home directory, and creates missing directories
+ * along with their parents.
  */
 final class DirectoryFlags {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryFlags.class);
@@ -29,9 +29,9 @@ final class DirectoryFlags {
     }
 
     /**
-     * The directories of a comma separated list, each existing and writable; the temporary directory for the empty text.
+     * Prepares each directory in a comma-separated list. An empty list selects the temporary directory.
      *
-     * @param flag for messages
+     * @param flag the flag name, for messages
      */
     List<Path> prepareAll(String flag, String list) throws StartException {
         List<Path> directories = new ArrayList<>();
@@ -41,12 +41,16 @@ final class DirectoryFlags {
         return directories.isEmpty() ? List.of(prepare(flag, "")) : List.copyOf(directories);
     }
 
-    /** One directory, existing and writable; the temporary directory for the empty text. */
+    /** Ensures that a directory exists and is writable. An empty path selects the temporary directory. */
     Path prepare(String flag, String text) throws StartException {
         return prepareSetting("-" + flag, text);
     }
 
-    /** The same. @param setting for messages: a flag with its hyphen, or a key */
+    /**
+     * Like {@link #prepare}, but for any setting.
+     *
+     * @param setting for messages: a flag including its hyphen, or a configuration key
+     */
     Path prepareSetting(String setting, String text) throws StartException {
         if (text.isEmpty()) {
             LOG.warn("{} is not set, so data is stored in {}, which many systems clear at boot;" + " specify a directory to keep it",
@@ -94,7 +98,7 @@ final class DirectoryFlags {
         throw new StartException(setting + " refers to the home directory of unknown user " + user);
     }
 
-    /** Describes an error in words, because exceptions of the file system often contain only the path. */
+    /** Describes an error, because file system exceptions often contain only the path. */
     private static String reason(IOException failed) {
         return switch (failed) {
             case NoSuchFileException _ -> "a parent directory is missing";

@@ -19,13 +19,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Sends the events of buckets to the same kinds of queues as filers send their changes to, where the settings have the same names, and to
- * NATS and AMQP.
+ * Sends bucket events to the same queue types that filers use for change notifications, with the same setting names,
+ * and also to NATS and AMQP.
  */
 final class EventQueues implements EventTargets {
     private final TextFileReader files;
 
-    /** @param files reads certificates */
+    /**
+     * Creates an instance.
+     *
+     * @param files reader for certificate files
+     */
     EventQueues(TextFileReader files) {
         this.files = files;
     }
@@ -51,7 +55,7 @@ final class EventQueues implements EventTargets {
         }
     }
 
-    /** Without paths, which are secrets of many services. */
+    /** Returns the target's endpoints without their paths, which are secrets for many services. */
     private static List<URI> endpoints(TargetDefinition definition) throws ConfigurationException {
         List<String> addresses = definition.kind().equals("webhook") ? List.of(definition.setting("endpoint"))
                 : S3Settings.items(definition.setting("hosts")).stream().map(host -> "http://" + host).toList();
@@ -67,7 +71,11 @@ final class EventQueues implements EventTargets {
         return endpoints;
     }
 
-    /** @param endpoints checked before each message, as names can get other addresses */
+    /**
+     * An open event target.
+     *
+     * @param endpoints checked before each message, because host names can resolve to new addresses
+     */
     private record Target(MessageQueue queue, List<URI> endpoints) implements EventTarget {
         void check() throws IOException {
             for (URI endpoint : endpoints) EndpointPolicy.CONFIGURED.check(endpoint, "events will not be sent there");

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** {@code weed filer}. Source: docs/protocol/command-line.md, weed filer. */
+/** The {@code weed filer} command. Source: docs/protocol/command-line.md, weed filer. */
 public final class FilerCommand implements ServingCommand {
     static final String ROLE = "filer";
 
@@ -81,7 +81,7 @@ public final class FilerCommand implements ServingCommand {
         return withGateways(flags, Set.of(ROLE));
     }
 
-    /** Adds the gateways that run beside a filer, by the flags that start them. */
+    /** Adds the roles of the gateways that the flags enable alongside a filer. */
     static Set<String> withGateways(FlagValues flags, Set<String> others) {
         Set<String> roles = new TreeSet<>(others);
         for (String gateway : List.of(S3Settings.ROLE, WebDavSettings.ROLE, SftpSettings.ROLE)) {

@@ -3,9 +3,9 @@ package dev.kelpfs.cli.server;
 import dev.kelpfs.flags.Flag;
 import java.util.List;
 
-/** Flags of a filer. Source: docs/protocol/command-line.md, weed filer. */
+/** Filer flags. Source: docs/protocol/command-line.md, weed filer. */
 final class FilerFlags {
-    /** Flags of a filer, which {@code server} has with the prefix {@code filer.}. */
+    /** Filer flags that {@code server} also takes, with the prefix {@code filer.}. */
     static final List<Flag> SHARED = List.of(
             Flag.integer("port", 8888, "HTTP port"),
             Flag.integer("port.grpc", 0, "gRPC port; 0 uses the HTTP port plus 10000"),
@@ -29,7 +29,7 @@ final class FilerFlags {
             Flag.integer("concurrentFileUploadLimit", 0, "maximum number of in-flight uploads before new ones wait; 0 for unlimited"),
             Flag.text("localSocket", "", "Unix socket for local HTTP access; defaults to /tmp/seaweedfs-filer-<port>.sock"));
 
-    /** Flags that only {@code weed filer} has, beside those of every server and of the gateways. */
+    /** Flags specific to {@code weed filer}, in addition to the common server and gateway flags. */
     static final List<Flag> ALONE = List.of(
             Flag.text("master", "localhost:9333", "master addresses, such as a:9333,b:9333"),
             Flag.text("defaultStoreDir", ".", "directory for the filer's metadata store"),

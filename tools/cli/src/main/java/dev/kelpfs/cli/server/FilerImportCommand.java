@@ -13,7 +13,7 @@ import dev.kelpfs.shell.progress.Progress;
 import java.nio.file.Path;
 import java.util.List;
 
-/** {@code weed filer.import}, which SeaweedFS does not have. */
+/** The {@code weed filer.import} command. Specific to Kelp. */
 public final class FilerImportCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.text("from", "./filerldb2", "metadata store directory of a stopped SeaweedFS filer"),

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** {@code weed filer.meta.backup}. Source: docs/protocol/command-line.md, Commands. */
+/** The {@code weed filer.meta.backup} command. Source: docs/protocol/command-line.md, Commands. */
 public final class FilerMetaBackupCommand implements Command {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final int REPORT_SECONDS = 60;

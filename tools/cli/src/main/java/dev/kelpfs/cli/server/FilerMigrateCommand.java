@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** {@code weed filer.migrate}, which SeaweedFS does not have. */
+/** The {@code weed filer.migrate} command. Specific to Kelp. */
 public final class FilerMigrateCommand implements Command {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
@@ -88,7 +88,7 @@ public final class FilerMigrateCommand implements Command {
 
     private static StoreMigration.Target target(Invocation invocation) throws StartException {
         Path directory = LocalPath.of(invocation.flags().text("to"));
-        // Elsewhere is the filer.toml of the filer that runs.
+        // Do not search other locations, which would find the running filer's filer.toml.
         if (!Files.isRegularFile(directory.resolve("filer.toml"))) {
             throw new StartException("-to must be a directory that contains a filer.toml, got \"" + directory + "\"");
         }
@@ -98,7 +98,7 @@ public final class FilerMigrateCommand implements Command {
     private static boolean migrate(Invocation invocation, ToolRun tool, StoreMigration.Target target)
             throws IOException, WrongArgumentsException {
         ProcessContext context = invocation.context();
-        // The copy itself waits for as long as it takes.
+        // Fail fast if the filer is unreachable; the copy itself would wait indefinitely.
         FilerAccess.connect(invocation, tool, "filer").close();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
@@ -140,7 +140,7 @@ public final class FilerMigrateCommand implements Command {
         }
     }
 
-    /** The value of {@code -filer}. */
+    /** Returns the value of {@code -filer}. */
     static ServerAddress filer(Invocation invocation) throws WrongArgumentsException {
         try {
             return ServerAddress.parse(invocation.flags().text("filer"));

@@ -14,11 +14,15 @@ import dev.kelpfs.sync.notify.Notifications;
 import java.io.IOException;
 import java.util.List;
 
-/** Adds to a filer what tells its changes to the queues of {@code notification.toml}. */
+/** Attaches a companion to a filer that publishes its changes to the queues in {@code notification.toml}. */
 final class FilerNotifications {
     private FilerNotifications() {}
 
-    /** @throws StartException if a setting of a queue is wrong */
+    /**
+     * Returns the filer component with notifications attached.
+     *
+     * @throws StartException if a queue setting is invalid
+     */
     static Component of(Component filer, Configuration configuration) throws StartException {
         List<NotificationQueue> queues;
         try {

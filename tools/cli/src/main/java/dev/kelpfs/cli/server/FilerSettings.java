@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Creates the settings of a filer from flags and configuration. */
+/** Builds a filer's settings from flags and configuration. */
 final class FilerSettings {
     private static final int MAX_CHUNK_MEBIBYTES = 1024;
     private static final int MAX_INLINE_BYTES = 1 << 20;
@@ -36,18 +36,23 @@ final class FilerSettings {
     }
 
     /**
-     * Settings that come from the flags of the whole process.
+     * Settings that come from process-wide flags.
      *
-     * @param directory of the store
+     * @param directory the metadata store directory
      * @param readOnlyPort 0 for none
-     * @param allowsAllEndpoints whether remote storages may be in networks where none is expected, such as that of a cloud's metadata
+     * @param allowsAllEndpoints whether remote storage may be on restricted networks, such as a cloud metadata
+     *     service's
      */
     @SuppressWarnings("AvoidCommonTypeNames") // java.lang.Process is not used here.
     record Process(
             ServerSettings server, List<ServerAddress> masters, Path directory, int readOnlyPort, String dataCenter, String rack,
             boolean allowsAllEndpoints) {}
 
-    /** @throws StartException if a setting is invalid; the message names flag or key */
+    /**
+     * Builds the filer configuration.
+     *
+     * @throws StartException if a setting is invalid; the message names the flag or key
+     */
     FilerConfig config(Process process) throws StartException {
         try {
             Optional<String> database = FilerKeys.database(configuration);

@@ -5,7 +5,7 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
 import java.util.List;
 
-/** The flag {@code -filer} of gateways in a process of their own. */
+/** The {@code -filer} flag of standalone gateways. */
 final class GatewayFilers {
     static final Flag FLAG =
             Flag.text("filer", "localhost:8888", "filers that share a namespace, such as a:8888,b:8888; the first to respond is used");

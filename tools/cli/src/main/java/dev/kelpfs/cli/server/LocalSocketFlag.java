@@ -6,11 +6,18 @@ import dev.kelpfs.serving.LocalSocket;
 import dev.kelpfs.serving.ServerSettings;
 import java.nio.file.Path;
 
-/** The flag {@code -localSocket}. Without it the path is that of SeaweedFS, and the server also starts if it cannot be used. */
+/**
+ * The {@code -localSocket} flag. If it is not set, SeaweedFS's default path is used, and the server starts even if that
+ * path is unusable.
+ */
 final class LocalSocketFlag {
     private LocalSocketFlag() {}
 
-    /** The settings of a server with its Unix socket. @param name of the server in the usual path */
+    /**
+     * Returns a server's settings with its Unix socket added.
+     *
+     * @param name the server name used in the default path
+     */
     static ServerSettings apply(ScopedFlags flags, ServerSettings server, String name) {
         Listeners listeners = server.listeners();
         String path = flags.text("localSocket");

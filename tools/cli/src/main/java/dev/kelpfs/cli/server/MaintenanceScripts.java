@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the shell commands of {@code master.maintenance.scripts} again and again, while the master of this process leads. What they
- * print goes to the log. Source: docs/protocol/configuration.md, Keys.
+ * Periodically runs the shell commands in {@code master.maintenance.scripts} while this process's master is the leader.
+ * Their output goes to the log. Source: docs/protocol/configuration.md, Keys.
  */
 final class MaintenanceScripts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MaintenanceScripts.class);
@@ -62,7 +62,7 @@ final class MaintenanceScripts implements AutoCloseable {
                 ticker, Duration.ofMinutes(settings.sleepMinutes()), this::runIfLeading);
     }
 
-    /** What a master needs beside it; nothing if no scripts are configured. */
+    /** Returns the companions for a master, or none if no scripts are configured. */
     static List<Component.Companion> of(Maintenance settings) {
         return settings.scripts().isBlank() ? List.of() : List.of((server, environment) -> start(server, settings, environment));
     }
@@ -73,7 +73,9 @@ final class MaintenanceScripts implements AutoCloseable {
         return scripts;
     }
 
-    /** Commands that change the cluster need the lock. Scripts that do not speak of it get it around them. */
+    /**
+     * Wraps a script in lock and unlock unless it mentions the lock, which commands that modify the cluster require.
+     */
     private static String withLock(String commands) {
         return commands.contains("lock") ? commands : "lock\n" + commands + "\nunlock\n";
     }
@@ -104,7 +106,7 @@ final class MaintenanceScripts implements AutoCloseable {
         }
     }
 
-    /** Writes each line to the log. For one thread. */
+    /** Writes each line to the log. Not thread-safe. */
     private static final class LoggedLines extends OutputStream {
         private static final int MAX_BYTES = 8 << 10;
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** {@code weed master}. Source: docs/protocol/command-line.md, weed master. */
+/** The {@code weed master} command. Source: docs/protocol/command-line.md, weed master. */
 public final class MasterCommand implements ServingCommand {
     private static final String ROLE = "master";
 

@@ -3,9 +3,9 @@ package dev.kelpfs.cli.server;
 import dev.kelpfs.flags.Flag;
 import java.util.List;
 
-/** Flags of a master. Source: docs/protocol/command-line.md, weed master. */
+/** Master flags. Source: docs/protocol/command-line.md, weed master. */
 final class MasterFlags {
-    /** Flags of a master, which {@code server} has with the prefix {@code master.}. */
+    /** Master flags that {@code server} also takes, with the prefix {@code master.}. */
     static final List<Flag> SHARED = List.of(
             Flag.integer("port", 9333, "HTTP port"),
             Flag.integer("port.grpc", 0, "gRPC port; 0 uses the HTTP port plus 10000"),
@@ -39,7 +39,7 @@ final class MasterFlags {
             Flag.toggle("telemetry", true, "accepted for compatibility; Kelp never sends telemetry"),
             Flag.text("telemetry.url", "", "accepted for compatibility; Kelp never sends telemetry"));
 
-    /** Flags that only {@code weed master} has, beside those of every server. */
+    /** Flags specific to {@code weed master}, in addition to the common server flags. */
     static final List<Flag> ALONE = List.of(
             Flag.text("mdir", "", "directory for the master's state; defaults to the system's temporary directory"),
             Flag.toggle("disableHttp", false, "serve clients only over gRPC; status and health checks stay on HTTP"),

@@ -12,7 +12,7 @@ import dev.kelpfs.master.MasterFollowerServer;
 import java.util.List;
 import java.util.Set;
 
-/** {@code weed master.follower}. Source: docs/protocol/command-line.md, weed master.follower. */
+/** The {@code weed master.follower} command. Source: docs/protocol/command-line.md, weed master.follower. */
 public final class MasterFollowerCommand implements ServingCommand {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.integer("port", 9334, "HTTP port"),

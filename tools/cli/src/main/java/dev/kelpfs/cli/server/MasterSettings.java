@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Creates the settings of a master from flags and configuration. Pure. */
+/** Builds a master's settings from flags and configuration. Has no side effects. */
 final class MasterSettings {
     private static final long MIB = 1 << 20;
 
@@ -37,8 +37,10 @@ final class MasterSettings {
     }
 
     /**
-     * @param servesHttp false for status and health only
-     * @throws StartException if a setting is invalid; the message names flag or key
+     * Builds the master configuration.
+     *
+     * @param servesHttp false to serve only status and health checks over HTTP
+     * @throws StartException if a setting is invalid; the message names the flag or key
      */
     MasterConfig config(ServerSettings server, Path directory, boolean servesHttp) throws StartException {
         try {
@@ -67,7 +69,7 @@ final class MasterSettings {
         }
     }
 
-    /** Ratios of erasure coding by collection, of {@code pics,logs:6+3}. */
+    /** Parses per-collection erasure coding ratios from a list such as {@code pics,logs:6+3}. */
     private static Map<String, ShardRatio> collections(String text) {
         Map<String, ShardRatio> ratios = new HashMap<>();
         for (String item : text.split(",")) {
@@ -80,7 +82,7 @@ final class MasterSettings {
         return ratios;
     }
 
-    /** The masters named by {@code -peers}, each once; empty for a cluster of one. */
+    /** Returns the distinct masters listed in {@code -peers}, or an empty list for a single master. */
     List<ServerAddress> peers() throws StartException {
         String text = flags.text("peers");
         if (text.equals("none")) return List.of();
@@ -96,8 +98,8 @@ final class MasterSettings {
     }
 
     /**
-     * As in SeaweedFS, the timeout is between the value of the flag and twice that. Without the flag it is much
-     * shorter than SeaweedFS's default of ten seconds.
+     * Returns the election timeout. As in SeaweedFS, it ranges from the flag's value to twice that. Without the flag it
+     * is much shorter than SeaweedFS's default of ten seconds.
      */
     private ElectionTimeout election() throws StartException {
         ElectionTimeout election = ElectionTimeout.DEFAULT;

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** {@code weed mini}: {@code weed server} with everything on. Source: docs/protocol/command-line.md, weed mini. */
+/**
+ * The {@code weed mini} command: {@code weed server} with everything enabled. Source: docs/protocol/command-line.md,
+ * weed mini.
+ */
 public final class MiniCommand implements ServingCommand {
     private static final int GRPC_DISTANCE = 10_000;
     private static final int PORT_ATTEMPTS = 100;
@@ -100,7 +103,7 @@ public final class MiniCommand implements ServingCommand {
         return all.components(new Invocation(invocation.global(), flags, invocation.arguments(), invocation.context()), configuration);
     }
 
-    /** The values that depend on this machine. */
+    /** Returns the defaults that depend on this machine. */
     private static Map<String, String> chosen(FlagValues flags, ProcessContext context) throws StartException {
         Map<String, String> chosen = new HashMap<>();
         if (!flags.isGiven("dir") && isProgramDirectory(context.disk().get())) chosen.put("dir", "data");
@@ -114,21 +117,21 @@ public final class MiniCommand implements ServingCommand {
     }
 
     /**
-     * Whether the process was started where the program itself lies: in a checkout, or in an unpacked archive. Data does not belong among
-     * its files. What an earlier start has left there stays in use.
+     * Returns whether the working directory is Kelp's own checkout or unpacked archive, where data should not be mixed
+     * with its files. Data left there by an earlier run stays in use.
      */
     private static boolean isProgramDirectory(Disk disk) {
         return disk.exists(Path.of("weed")) && (disk.exists(Path.of("pom.xml")) || disk.exists(Path.of("lib", "kelp.jar")))
                 && !disk.exists(Path.of("vol_dir.uuid"));
     }
 
-    /** Others reach it only if it listens for them. Empty is the detected address. */
+    /** Returns the host to advertise, based on the bind address. An empty result selects the detected address. */
     static String host(String bind) {
         if (bind.isEmpty()) return "localhost";
         return HostAddresses.reachable(bind, () -> "");
     }
 
-    /** A hundredth of the disk, as a power of two. */
+    /** Returns 1% of the disk size, rounded to a power of two. */
     private static int volumeMebibytes(FlagValues flags, ProcessContext context) throws StartException {
         Path data = new DirectoryFlags(context).prepareAll("dir", flags.text("dir")).getFirst();
         try {

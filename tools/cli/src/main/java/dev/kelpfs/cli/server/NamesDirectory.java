@@ -11,20 +11,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the directory of a filer's embedded store: that of {@code filer.toml}, as {@code dir} of {@code [leveldb2]}, else that of the
- * command line. If names lie elsewhere, the filer does not start with none: all files would seem to be lost.
+ * Locates a filer's embedded metadata store: the directory from {@code filer.toml}, such as {@code dir} in
+ * {@code [leveldb2]}, or else the one from the command line. If existing metadata is found elsewhere, the filer does
+ * not start with an empty store, since all files would appear to be lost.
  */
 final class NamesDirectory {
-    /** The store in that directory. */
+    /** Name of the store within that directory. */
     static final String STORE = "filer";
-    /** Where SeaweedFS has its own. */
+    /** Name of SeaweedFS's store directory. */
     private static final String REFERENCE_STORE = "filerldb2";
-    /** Its first database: of [leveldb2], of [leveldb3], and that of the others is the directory itself. */
+    /**
+     * First database in a SeaweedFS store: for [leveldb2], for [leveldb3], and the directory itself for the other
+     * stores.
+     */
     private static final List<String> REFERENCE_PARTS = List.of("00", "_main", "");
-    /** Each database of that kind has this file. */
+    /** A file that every LevelDB-style database contains. */
     private static final String DATABASE = "CURRENT";
 
-    /** The directory of the command line. */
+    /** Supplies the directory from the command line. */
     @FunctionalInterface
     interface Usual {
         Path prepare() throws StartException;
@@ -39,9 +43,11 @@ final class NamesDirectory {
     }
 
     /**
-     * @param usual the directory if the configuration has none
-     * @param usualText the same as it was typed; it may not exist
-     * @return existing and writable
+     * Returns the store's parent directory.
+     *
+     * @param fallback the directory to use if the configuration has none
+     * @param fallbackText that directory as typed; it may not exist
+     * @return an existing, writable directory
      */
     Path find(Configuration configuration, Usual usual, String usualText) throws StartException {
         Optional<String> key;
@@ -64,7 +70,7 @@ final class NamesDirectory {
         return disk.exists(directory.resolve(DATABASE));
     }
 
-    /** Refuses to start an empty filer where SeaweedFS's filer has its store. */
+    /** Prevents an empty filer from starting in a directory that holds a SeaweedFS filer's store. */
     void requireNoOtherNames(Path directory) throws StartException {
         if (disk.isDirectory(directory.resolve(STORE))) return;
         Path beside = directory.resolve(REFERENCE_STORE);

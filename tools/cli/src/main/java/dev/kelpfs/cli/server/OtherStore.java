@@ -14,15 +14,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The store that a file in the format of {@code filer.toml} chooses, for programs that copy names into it. */
+/** Resolves the store configured by a file in {@code filer.toml} format, for tools that copy metadata into it. */
 final class OtherStore {
     private static final String SUFFIX = ".toml";
 
     private OtherStore() {}
 
     /**
-     * @param file exists
-     * @param defaultStoreDir value of the flag of that name: the directory of an embedded store, if the file chooses no database
+     * Returns the configured store.
+     *
+     * @param file an existing configuration file
+     * @param defaultStoreDir value of {@code -defaultStoreDir}: the directory for an embedded store, if the file does
+     *     not configure a database
      */
     static StoreMigration.Target of(ProcessContext context, Path file, String defaultStoreDir) throws StartException {
         String name = file.getFileName().toString();

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads flags with one value for each data directory, or one value for all. */
+/** Parses flags that take either one value per data directory or a single value for all. */
 final class PerDirectoryFlag {
     private static final int MAX_PERCENT = 100;
     private static final Pattern SIZE = Pattern.compile("\\s*([0-9]+(?:\\.[0-9]+)?)\\s*([A-Za-z]*)\\s*");
@@ -28,7 +28,11 @@ final class PerDirectoryFlag {
         this.directories = directories;
     }
 
-    /** @throws StartException if the number of values is neither one nor that of the directories */
+    /**
+     * Returns one value per directory.
+     *
+     * @throws StartException if the number of values is neither one nor the number of directories
+     */
     List<String> values(String flag, String text) throws StartException {
         List<String> values = Arrays.stream(text.split(",", -1)).map(String::strip).toList();
         if (values.size() == directories) return values;
@@ -46,14 +50,17 @@ final class PerDirectoryFlag {
         throw new StartException("-" + flag + " must not be negative, got " + text);
     }
 
-    /** Reads a minimum of free space: a number up to 100 without a unit is percent, any other value is bytes. */
+    /**
+     * Parses a free space threshold. A number up to 100 without a unit is a percentage; any other value is a size in
+     * bytes.
+     */
     static MinFree minFree(String flag, String text) throws StartException {
         Matcher size = SIZE.matcher(text.endsWith("%") ? text.substring(0, text.length() - 1) : text);
         Long unit = size.matches() ? BYTES_OF_UNIT.get(size.group(2).toLowerCase(Locale.ROOT)) : null;
         if (unit == null) {
             throw new StartException("-" + flag + " must be a percentage up to 100 or a size such as 10GiB, got \"" + text + "\"");
         }
-        // Avoids BigDecimal, which costs every start some milliseconds to load. A double is exact up to 8 PiB.
+        // Avoid BigDecimal, which takes a few milliseconds to load on every start. A double is exact up to 8 PiB.
         double number = Double.parseDouble(size.group(1));
         boolean percent = size.group(2).isEmpty() && number <= MAX_PERCENT;
         if (percent) return new MinFree(number, 0);

@@ -3,7 +3,7 @@ package dev.kelpfs.cli.server;
 import dev.kelpfs.flags.Flag;
 import java.util.List;
 
-/** Flags that every serving command has. Source: docs/protocol/command-line.md, Addresses and ports. */
+/** Flags common to all server commands. Source: docs/protocol/command-line.md, Addresses and ports. */
 final class ProcessFlags {
     private static final String PROFILING = "profiling flags; use jcmd and Flight Recorder";
 

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Metrics of the process under the standard names of Prometheus: memory, processor time, open files. Values are read
- * only when the metrics are requested; values that the system does not provide are left out.
+ * Process metrics under the standard Prometheus names: memory, CPU time and open files. Values are read only at scrape
+ * time, and those that the system does not provide are omitted.
  */
 final class ProcessMetrics {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessMetrics.class);

@@ -3,8 +3,8 @@ package dev.kelpfs.cli.server;
 import java.util.List;
 
 /**
- * What a plugin sees of this program: the interface of stores, the settings, and the log. Everything else it brings along, in the version
- * that it needs.
+ * Parent class loader for plugins. Exposes only the store interface, the settings and the logging API; a plugin bundles
+ * everything else, in whichever versions it needs.
  */
 final class PublishedClasses extends ClassLoader {
     private static final List<String> PACKAGES =

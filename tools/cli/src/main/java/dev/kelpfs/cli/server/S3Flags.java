@@ -3,7 +3,7 @@ package dev.kelpfs.cli.server;
 import dev.kelpfs.flags.Flag;
 import java.util.List;
 
-/** The flags of the S3 gateway. Source: docs/protocol/command-line.md, weed server. */
+/** S3 gateway flags. Source: docs/protocol/command-line.md, weed server. */
 final class S3Flags {
     static final List<Flag> SHARED = List.of(
             Flag.integer("port", 8333, "S3 gateway port"),
@@ -40,7 +40,7 @@ final class S3Flags {
             Flag.text("iceberg.credentialRole", "", "role for Iceberg catalog credentials").notSecret().later("table catalogs"),
             Flag.integer("iceberg.credentialDurationSeconds", 3600, "lifetime of Iceberg catalog credentials").notSecret().later("table catalogs"));
 
-    /** Flags that only {@code weed s3} has, beside those of every server. */
+    /** Flags specific to {@code weed s3}, in addition to the common server flags. */
     static final List<Flag> ALONE = List.of(
             GatewayFilers.FLAG,
             Flag.text("dataCenter", "", "data center of this gateway").later("preferred data center"),

@@ -36,7 +36,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The settings of the S3 gateway, and the message with its first access key. Source: docs/protocol/s3.md, Identities. */
+/**
+ * S3 gateway settings, and the message that announces its first access key. Source: docs/protocol/s3.md, Identities.
+ */
 final class S3Settings {
     static final String ROLE = "s3";
     private static final String KEY_ID = "AWS_ACCESS_KEY_ID";
@@ -61,7 +63,7 @@ final class S3Settings {
                 .withOptions(options(flags, context));
     }
 
-    /** The key management service may stand beside the identities, as in files of SeaweedFS. */
+    /** Returns the encryption settings. The KMS may also be configured in the identities file, as in SeaweedFS. */
     private static KeySource encryption(ScopedFlags flags, Configuration configuration, ProcessContext context) throws StartException {
         String path = flags.text("config");
         try {
@@ -112,7 +114,7 @@ final class S3Settings {
         throw new StartException("-" + flags.name("defaultFileMode") + " must be an octal file mode such as 0644, got " + mode);
     }
 
-    /** The host of a URL as clients sign it: without the usual port of the scheme. */
+    /** Returns a URL's host as clients sign it, omitting the scheme's default port. */
     private static String signedHost(String url, String flag) throws StartException {
         if (url.isEmpty()) return "";
         URI parsed;
@@ -126,7 +128,7 @@ final class S3Settings {
         return parsed.getHost() + (parsed.getPort() < 0 || parsed.getPort() == usual ? "" : ":" + parsed.getPort());
     }
 
-    /** The items of a list with commas. */
+    /** Splits a comma-separated list. */
     static List<String> items(String list) {
         return Arrays.stream(list.split(",")).map(String::strip).filter(item -> !item.isEmpty()).toList();
     }
@@ -147,7 +149,7 @@ final class S3Settings {
         return withEnvironment(file(flags, context), context);
     }
 
-    /** Adds the administrator whose key is in the environment, if there is one. */
+    /** Adds an administrator with the access key from the environment, if one is set. */
     static Identities withEnvironment(Identities identities, ProcessContext context) {
         String id = context.environment().getOrDefault(KEY_ID, "");
         String secret = context.environment().getOrDefault(SECRET, "");
@@ -200,12 +202,16 @@ final class S3Settings {
                 context -> started(S3Server.start(config, context.files(), context.environment()), config, out));
     }
 
-    /** @param filers in other processes */
+    /**
+     * Creates a gateway for filers in other processes.
+     *
+     * @param filers the filer addresses
+     */
     static Component component(S3Config config, List<ServerAddress> filers, PrintStream out) {
         return new Component("S3 gateway", ROLE, context -> started(S3Server.start(config, filers, context.environment()), config, out));
     }
 
-    /** Prints a new access key to the terminal, not to a log that is kept. */
+    /** Prints a newly generated access key to the terminal, not to a persistent log. */
     private static Server started(S3Server gateway, S3Config config, PrintStream out) {
         AtomicReference<String> news = new AtomicReference<>("S3 is ready. To use it, paste this:");
         gateway.announceFirstKey(key -> {

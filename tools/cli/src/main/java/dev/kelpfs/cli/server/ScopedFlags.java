@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The flags of one component, with or without a prefix: {@code port} of a master is {@code -port} in
+ * One component's flags, with an optional prefix. For example, a master's {@code port} is {@code -port} in
  * {@code weed master} and {@code -master.port} in {@code weed server}.
  *
  * @param prefix {@code master.}, {@code volume.}, or empty
@@ -21,11 +21,11 @@ record ScopedFlags(FlagValues values, String prefix) {
     private static final Pattern FLAG = Pattern.compile("(?<![\\w./-])-([a-zA-Z][\\w.]*\\w)");
 
     /**
-     * A message of a server, which names the flags of its own command, for another command: {@code -port} of a volume server is
-     * {@code -volume.port} in {@code weed server}.
+     * Rewrites the flag names in a server's message to match the running command. For example, a volume server's
+     * {@code -port} becomes {@code -volume.port} in {@code weed server}.
      *
-     * @param role of the server, which is the prefix there
-     * @param flags of the command that runs
+     * @param role the server's role, which is the flag prefix
+     * @param flags the running command's flags
      */
     static String rename(String message, String role, FlagTable flags) {
         Set<String> known = flags.flags().stream().map(Flag::name).collect(Collectors.toSet());
@@ -35,7 +35,7 @@ record ScopedFlags(FlagValues values, String prefix) {
         });
     }
 
-    /** The full name of a flag, for messages. */
+    /** Returns a flag's full name, for messages. */
     String name(String flag) {
         return prefix + flag;
     }
@@ -60,7 +60,11 @@ record ScopedFlags(FlagValues values, String prefix) {
         return values.isGiven(name(flag));
     }
 
-    /** @throws StartException if the value is out of range */
+    /**
+     * Returns an integer flag.
+     *
+     * @throws StartException if the value is out of range
+     */
     int integer(String flag, int from, int to) throws StartException {
         return (int) inRange(flag, values.integer(name(flag)), from, to);
     }
@@ -69,17 +73,17 @@ record ScopedFlags(FlagValues values, String prefix) {
         return (int) inRange(flag, values.unsigned(name(flag)), from, to);
     }
 
-    /** A port that must be given, 1 to 65535. */
+    /** Returns a required port, 1 to 65535. */
     int port(String flag) throws StartException {
         return integer(flag, 1, MAX_PORT);
     }
 
-    /** A port, or 0, which has a meaning of its own. */
+    /** Returns a port, or 0, which has a flag-specific meaning. */
     int optionalPort(String flag) throws StartException {
         return integer(flag, 0, MAX_PORT);
     }
 
-    /** The gRPC port that belongs to an HTTP port: its own flag, or 10000 above. */
+    /** Returns the gRPC port for an HTTP port: the value of its flag if set, otherwise the HTTP port plus 10000. */
     int grpcPort(int httpPort) throws StartException {
         int port = optionalPort("port.grpc");
         if (port != 0) return port;

@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /**
- * {@code weed server}: a master, a volume server and, if asked for, a filer and gateways in one process. Source:
- * docs/protocol/command-line.md, weed server.
+ * The {@code weed server} command: a master, a volume server and, optionally, a filer and gateways in one process.
+ * Source: docs/protocol/command-line.md, weed server.
  */
 public final class ServerCommand implements ServingCommand {
     static final String MASTER = "master.";
@@ -28,7 +28,7 @@ public final class ServerCommand implements ServingCommand {
     static final String SFTP = "sftp.";
     static final String ADMIN = "admin.";
 
-    /** Lower than the default of {@code weed filer}. */
+    /** Lower than the default for {@code weed filer}. */
     private static final String LIST_LIMIT = "1000";
 
     private static final FlagTable FLAGS = FlagTable.of(flagList());

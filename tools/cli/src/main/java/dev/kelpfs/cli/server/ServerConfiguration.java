@@ -20,15 +20,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The configuration of a server process. It is read and checked at the start, certificates included;
- * {@link ConfigurationReloader} reloads the parts that may change later. Safe for all threads.
+ * A server process's configuration. It is loaded and validated at startup, including certificates;
+ * {@link ConfigurationReloader} reloads the parts that can change at runtime. Thread-safe.
  */
 final class ServerConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(ServerConfiguration.class);
     private static final String REFRESH_INTERVAL = "WEED_TLS_CERT_REFRESH_INTERVAL";
-    /** Servers that others call over HTTP. */
+    /** Servers that other servers call over HTTP. */
     private static final Set<String> CALLED_BY_OTHERS = Set.of("master", "volume", "filer");
-    /** Servers that only call others by gRPC. */
+    /** Servers that use gRPC only as clients. */
     private static final Set<String> WITHOUT_GRPC = Set.of(WebDavSettings.ROLE, SftpSettings.ROLE, AdminSettings.ROLE);
     private static final Duration DEFAULT_REFRESH_INTERVAL = Duration.ofHours(5);
 
@@ -49,11 +49,11 @@ final class ServerConfiguration {
     }
 
     /**
-     * Reads the files, and logs warnings about them and about the flags.
+     * Loads the configuration files, and logs warnings about them and about the flags.
      *
-     * @param files beside {@code security.toml}
-     * @param roles roles of the process, such as {@code master} and {@code volume}
-     * @throws StartException if a file cannot be parsed, or a setting is invalid or a protection that is not built yet
+     * @param files files to load in addition to {@code security.toml}
+     * @param roles the process's roles, such as {@code master} and {@code volume}
+     * @throws StartException if a file cannot be parsed, or a setting is invalid or requests an unsupported protection
      */
     static ServerConfiguration read(Invocation invocation, List<String> files, Set<String> roles) throws StartException {
         Map<String, String> environment = invocation.context().environment();
@@ -88,8 +88,8 @@ final class ServerConfiguration {
     }
 
     /**
-     * Warns if only a part of the HTTP settings uses TLS: servers use one scheme for all requests to each other and for
-     * the URLs that clients get.
+     * Warns if TLS is enabled for only one direction of HTTP. Servers use a single scheme for all requests to each
+     * other and for the URLs that they give to clients.
      */
     private static void warnOfMixedHttp(String role, ServerTls tls) {
         if (tls.http().isPresent() && tls.outgoing().tls().isEmpty()) {
@@ -99,7 +99,11 @@ final class ServerConfiguration {
         }
     }
 
-    /** White list and token keys. @param whiteList of the command line; the configuration's is added */
+    /**
+     * Returns the white list and token keys.
+     *
+     * @param whiteList the white list from the command line, which is merged with the configured one
+     */
     static SecuritySettings security(Configuration configuration, String whiteList) throws StartException {
         try {
             return SecuritySettings.of(configuration, whiteList);
@@ -109,8 +113,9 @@ final class ServerConfiguration {
     }
 
     /**
-     * Says which gRPC ports are open to everybody, so that nobody takes a protection for granted that is not there. @param whiteList of the
-     * command line
+     * Logs which gRPC ports are unauthenticated, so that operators do not assume a protection that is missing.
+     *
+     * @param whiteList the white list from the command line
      */
     void logWhatIsOpen(String whiteList) throws StartException {
         List<String> plain = tlsByRole.keySet().stream()
@@ -134,7 +139,7 @@ final class ServerConfiguration {
         return WITHOUT_GRPC.contains(role) ? tls.withoutPorts() : tls.server(role);
     }
 
-    /** The TLS settings of one of the roles given at the start. */
+    /** Returns the TLS settings for one of the roles given at startup. */
     ServerTls tls(String role) {
         return tlsByRole.getOrDefault(role, ServerTls.NONE);
     }
@@ -143,12 +148,16 @@ final class ServerConfiguration {
         return tls;
     }
 
-    /** Interval at which certificates are reloaded. */
+    /** Returns the interval at which certificates are reloaded. */
     Duration refreshInterval() {
         return refreshInterval;
     }
 
-    /** Reads the files again. @throws ConfigurationException if they cannot replace the current configuration */
+    /**
+     * Reloads the configuration files.
+     *
+     * @throws ConfigurationException if they cannot replace the current configuration
+     */
     Configuration readAgain() throws ConfigurationException {
         return loader.loadIntact(files, atStart);
     }

@@ -28,18 +28,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the servers of one process and what they share: event loops, virtual threads, metrics. Servers stop in the
- * reverse order of their start; if one fails to start, those started before it are stopped. Used by one thread, except
- * for {@link #fail}.
+ * Runs one process's servers and their shared resources: event loops, virtual threads and metrics. Servers stop in
+ * reverse start order; if one fails to start, those already started are stopped. Not thread-safe, except for
+ * {@link #fail}.
  */
 final class ServerProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServerProcess.class);
 
-    /** Maximum number of event loops; with more cores, the loops are not the bottleneck. */
+    /** Maximum number of event loops. With more cores than this, the loops are not the bottleneck. */
     private static final int MAX_HTTP_LOOPS = 32;
 
     private static final int RPC_LOOPS = 2;
-    /** Until a database is asked again whether it is free. */
+    /** Delay before checking again whether a database has been released. */
     private static final Duration TRY_AGAIN = Duration.ofSeconds(1);
 
     private final ProcessContext context;
@@ -48,22 +48,24 @@ final class ServerProcess implements AutoCloseable {
     private final String whiteList;
     private final ProcessFlags flags;
     private final ConfigurationReloader reload;
-    /** Whether HUP reaches this process. */
+    /** True if this process can receive SIGHUP. */
     private final boolean reloads;
     private final Cluster cluster = new Cluster();
     private final Deque<AutoCloseable> companions = new ArrayDeque<>();
     private final AtomicBoolean failed = new AtomicBoolean();
     private final FutureTask<Runtimes> runtimes;
 
-    /** True once running servers were told to stop; stays false after a failed start, which so logs one line only. */
+    /**
+     * Set once running servers are asked to stop. Stays false after a failed start, so that only one line is logged.
+     */
     private boolean served;
 
-    /** Runtimes that all servers of the process share. */
+    /** Runtimes shared by all servers in the process. */
     private record Runtimes(HttpRuntime http, RpcRuntime rpc, PrometheusRegistry metrics) {}
 
     /**
-     * Returns at once: another thread creates the event loops while the caller reads flags and prepares directories,
-     * which takes as long. {@link #close} closes them, whether or not a server was started.
+     * Returns immediately. Another thread creates the event loops while the caller reads flags and prepares
+     * directories, which takes about as long. {@link #close} shuts them down whether or not a server was started.
      */
     private ServerProcess(
             ProcessContext context, ServingCommand command, ServerConfiguration configuration, String whiteList, ProcessFlags flags) {
@@ -78,15 +80,15 @@ final class ServerProcess implements AutoCloseable {
         Thread.ofPlatform().name("kelp-start").start(runtimes);
     }
 
-    /** Starts the servers of a command and returns when the process was told to stop and they have stopped. */
+    /** Starts a command's servers, and blocks until a stop is requested and they have shut down. */
     static ExitCode run(ServingCommand command, Invocation invocation) throws StartException {
         ServerConfiguration configuration =
                 ServerConfiguration.read(invocation, command.files(), command.roles(invocation.flags()));
         try (ServerProcess process = new ServerProcess(
                 invocation.context(), command, configuration, command.whiteList(invocation.flags()),
                 ToldFlags.of(command.name(), invocation))) {
-            // Checks all settings before it starts any server: a wrong flag of the second must not leave files of the
-            // first.
+            // Validate all settings before starting any server, so that a bad flag for the second does not leave files
+            // behind from the first.
             for (Component component : command.components(invocation, configuration.atStart())) {
                 if (!process.start(component)) break;
             }
@@ -94,7 +96,7 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Links the native calls for disk access, the longest step of a start, while flags and settings are read. */
+    /** Links the native disk calls, the slowest startup step, while flags and settings are being read. */
     @SuppressWarnings("ReturnValueIgnored") // The supplier is called only to initialize the disk early.
     static void warmUp(ProcessContext context) {
         Thread.ofPlatform().name("kelp-disk-start").daemon().start(() -> context.disk().get());
@@ -123,9 +125,9 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * Waits while another filer has the names in the same database, and takes its place when that has stopped.
+     * Starts a component. If another filer owns the metadata in the same database, waits and takes over once it stops.
      *
-     * @return false if this process was told to stop before
+     * @return false if a stop was requested first
      */
     private boolean start(Component component) throws StartException {
         if (cluster.members().isEmpty()) announce();
@@ -151,7 +153,7 @@ final class ServerProcess implements AutoCloseable {
             try {
                 return Optional.of(cluster.add(component.factory(), () -> environment).server());
             } catch (IOException cannot) {
-                // While it waits, the database may also be away for a time.
+                // While on standby, tolerate temporary database outages too.
                 if (problem.isEmpty() && !(cannot instanceof DatabaseInUseException)) throw cannot;
                 String reason = String.valueOf(cannot.getMessage());
                 if (!reason.equals(problem)) LOG.warn("this {} is on standby and will start serving when possible: {}", component.kind(), reason);
@@ -170,7 +172,9 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Logs the first line, only after the settings were accepted; otherwise the error is the only line. */
+    /**
+     * Logs the startup banner. Called only after the settings are validated, so that an error is the only line logged.
+     */
     private void announce() throws StartException {
         LOG.info("weed {}: {}, Java {}, {} cores", command.name(), KelpVersion.full(), Runtime.version(), cores());
         configuration.logWhatIsOpen(whiteList);
@@ -179,7 +183,7 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Serves until the process is told to stop; {@link #close} then stops the servers. */
+    /** Blocks until a stop is requested. {@link #close} then stops the servers. */
     private ExitCode awaitStop() {
         try {
             context.signals().awaitStop();
@@ -191,7 +195,7 @@ final class ServerProcess implements AutoCloseable {
         return failed.get() ? ExitCode.FAILED : ExitCode.OK;
     }
 
-    /** Stops the process because a server cannot continue. For any thread. */
+    /** Stops the process after a fatal server error. May be called from any thread. */
     private void fail(String reason) {
         LOG.error(Severity.FATAL_MARKER, reason);
         failed.set(true);
@@ -202,8 +206,8 @@ final class ServerProcess implements AutoCloseable {
     public void close() {
         reload.close();
         while (!companions.isEmpty()) close(companions.pop());
-        // A volume server continues to serve for some seconds after it has left the cluster. The master gives up its
-        // leadership before that, in case the process is killed meanwhile.
+        // A volume server keeps serving for a few seconds after leaving the cluster. The master steps down before that,
+        // in case the process is killed in the meantime.
         if (served) cluster.leave();
         cluster.close();
         Runtimes shared = awaitRuntimes();

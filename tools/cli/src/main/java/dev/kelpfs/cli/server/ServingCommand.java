@@ -10,26 +10,28 @@ import dev.kelpfs.flags.FlagValues;
 import java.util.List;
 import java.util.Set;
 
-/** A command that runs servers until the process is told to stop. It defines the servers; {@link ServerProcess} runs them. */
+/**
+ * A command that runs servers until a stop is requested. It defines the servers, and {@link ServerProcess} runs them.
+ */
 interface ServingCommand extends Command {
-    /** Configuration files to read in addition to {@code security.toml}. */
+    /** Returns the configuration files to load in addition to {@code security.toml}. */
     List<String> files();
 
     /**
-     * Roles whose sections of the configuration are used, such as {@code master} and {@code volume}.
+     * Returns the roles whose configuration sections are used, such as {@code master} and {@code volume}.
      *
      * @throws StartException if the flags leave nothing to start
      */
     Set<String> roles(FlagValues flags) throws StartException;
 
     /**
-     * The servers in the order of their start; they stop in the opposite one.
+     * Returns the servers in start order; they stop in reverse order.
      *
      * @throws StartException if a setting is invalid; the message names its flag or key
      */
     List<Component> components(Invocation invocation, Configuration configuration) throws StartException;
 
-    /** Value of {@code -whiteList}. */
+    /** Returns the value of {@code -whiteList}. */
     default String whiteList(FlagValues flags) {
         return flags.text("whiteList");
     }

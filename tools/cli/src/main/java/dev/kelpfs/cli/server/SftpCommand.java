@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** {@code weed sftp}. Source: docs/protocol/command-line.md, weed sftp. */
+/** The {@code weed sftp} command. Source: docs/protocol/command-line.md, weed sftp. */
 public final class SftpCommand implements ServingCommand {
     private static final FlagTable FLAGS = FlagTable.of(
             Stream.of(SftpFlags.SHARED, SftpFlags.ALONE, ProcessFlags.ALL).flatMap(List<Flag>::stream).toList());

@@ -3,7 +3,7 @@ package dev.kelpfs.cli.server;
 import dev.kelpfs.flags.Flag;
 import java.util.List;
 
-/** The flags of the SFTP server. Source: docs/protocol/command-line.md, weed sftp. */
+/** SFTP server flags. Source: docs/protocol/command-line.md, weed sftp. */
 final class SftpFlags {
     static final List<Flag> SHARED = List.of(
             Flag.integer("port", 2022, "SFTP server port"),
@@ -20,7 +20,7 @@ final class SftpFlags {
                     .later("keepalive count; the operating system detects broken connections"),
             Flag.text("localSocket", "", "Unix socket for SSH").later("Unix sockets for SSH"));
 
-    /** Flags that only {@code weed sftp} has, beside those of every server. */
+    /** Flags specific to {@code weed sftp}, in addition to the common server flags. */
     static final List<Flag> ALONE = List.of(
             GatewayFilers.FLAG, Flag.text("dataCenter", "", "data center of this server").later("preferred data center"));
 

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The settings of the SFTP server. Source: docs/sftp.md, Users. */
+/** SFTP server settings. Source: docs/sftp.md, Users. */
 final class SftpSettings {
     static final String ROLE = "sftp";
     private static final String KIND = "SFTP server";
@@ -26,14 +26,18 @@ final class SftpSettings {
 
     private SftpSettings() {}
 
-    /** The settings of a server beside others in one process. */
+    /** Returns the settings for a server that shares a process with others. */
     static SftpConfig config(
             ScopedFlags flags, ProcessContext context, HostAddresses hosts, SecuritySettings security, Identities identities)
             throws StartException {
         return config(flags, context, hosts.withoutGrpc(flags, 0, security), identities);
     }
 
-    /** @param identities those of files and of the environment */
+    /**
+     * Returns the server's settings.
+     *
+     * @param identities identities from files and the environment
+     */
     static SftpConfig config(
             ScopedFlags flags, ProcessContext context, ServerSettings server, Identities identities) throws StartException {
         String users = flags.text("userStoreFile");
@@ -57,7 +61,7 @@ final class SftpSettings {
         String folder = flags.text("hostKeysFolder");
         try {
             if (!folder.isEmpty()) {
-                // The public keys lie beside the private ones.
+                // Skip the public keys, which are stored next to the private ones.
                 context.disk().get().list(LocalPath.of(folder)).stream().filter(name -> !name.endsWith(".pub")).sorted()
                         .forEach(name -> files.add(LocalPath.of(folder).resolve(name)));
             }
@@ -88,7 +92,11 @@ final class SftpSettings {
         return new Component(KIND, ROLE, context -> SftpServer.start(config, context.files(), context.environment()));
     }
 
-    /** @param filers in other processes */
+    /**
+     * Creates a server for filers in other processes.
+     *
+     * @param filers the filer addresses
+     */
     static Component component(SftpConfig config, List<ServerAddress> filers) {
         return new Component(KIND, ROLE, context -> SftpServer.start(config, filers, context.environment()));
     }

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A filer that may find its names in use by another one. Until it can have them, its ports lead to that one. {@link ServerProcess} starts
- * it again and again meanwhile.
+ * A filer whose metadata store may be owned by another filer. Until it can take over, its ports forward to the owner,
+ * and {@link ServerProcess} keeps retrying its startup.
  */
 final class StandbyFiler implements ServerFactory {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyFiler.class);
@@ -27,7 +27,11 @@ final class StandbyFiler implements ServerFactory {
         this.config = config;
     }
 
-    /** @throws DatabaseInUseException while another filer has the names */
+    /**
+     * Starts the filer.
+     *
+     * @throws DatabaseInUseException while another filer owns the metadata store
+     */
     @Override
     public Server start(StartContext context) throws IOException {
         try {

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Prints where the servers of a process and its data are, once the last one has started. Used by one thread. */
+/** Prints the server addresses and the data location once a process's last server has started. Not thread-safe. */
 final class StartMessage {
-    /** What users look for, by the kind of the server, in the order of the lines. */
+    /** Display labels by server kind, in output order. */
     private static final Map<String, String> NAMES = names();
 
     private final Map<String, String> addresses = new LinkedHashMap<>();
@@ -25,11 +25,11 @@ final class StartMessage {
     }
 
     /**
-     * The same components, the last of which prints the message.
+     * Wraps the components so that the last one prints the message.
      *
-     * @param isS3Secure whether the S3 port speaks TLS, for which it has settings of its own
-     * @param place where the data is; empty text without any
-     * @param link that logs in to the console once; empty text without one
+     * @param isS3Secure whether the S3 port, which has separate TLS settings, uses TLS
+     * @param dataLocation where data is stored; empty if there is none
+     * @param link the one-time console login link; empty if there is none
      */
     static List<Component> after(List<Component> components, boolean isS3Secure, String place, Supplier<String> link, PrintStream out) {
         StartMessage message = new StartMessage(place, link, out);

@@ -13,15 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks before a server starts: logs flags and keys that are set but have no effect yet, and refuses to start if one
- * is a protection.
+ * Pre-start checks. Logs flags and keys that are set but have no effect yet, and fails startup if one of them is a
+ * security setting.
  */
 final class StartupChecks {
     private static final Logger LOG = LoggerFactory.getLogger(StartupChecks.class);
 
     private StartupChecks() {}
 
-    /** Warnings about configuration files and their variables, one line each. */
+    /** Returns warnings about configuration files and their environment variables, one line each. */
     static List<String> ofConfiguration(Configuration configuration, Set<String> roles) throws StartException {
         List<String> notices = new ArrayList<>(configuration.warnings());
         for (UnsupportedSetting setting : UnsupportedSetting.in(configuration, ConfigurationKeys.ALL, roles)) {
@@ -38,7 +38,7 @@ final class StartupChecks {
         List<String> notices = new ArrayList<>(FlagWarnings.of(invocation.global()));
         notices.addAll(FlagWarnings.of(invocation.flags()));
         notices.addAll(ofConfiguration(configuration, roles));
-        // No method reference here: the log line would name the library as its source.
+        // Avoid a method reference, which would make the log line name the library as its source.
         for (String notice : notices) LOG.warn(notice);
     }
 }

@@ -21,8 +21,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The stores for databases and their drivers. Those that come with Kelp are {@linkplain DriverLibraries apart from the program}. Others
- * are in the directory {@code plugins} beside {@code filer.toml}.
+ * Loads database-backed stores and their drivers. Bundled drivers are
+ * {@linkplain DriverLibraries packaged separately from the application}; third-party ones are in the {@code plugins}
+ * directory next to {@code filer.toml}.
  */
 final class StoreLibraries {
     private static final String PLUGINS = "plugins";
@@ -31,10 +32,10 @@ final class StoreLibraries {
     private StoreLibraries() {}
 
     /**
-     * The database that a section of {@code filer.toml} chooses, with those for single paths and the jars that can open them. The jars stay
-     * open as long as the process.
+     * Returns the database selected by a {@code filer.toml} section, along with the path-specific databases and the
+     * class loaders for their drivers. The jars stay open for the lifetime of the process.
      *
-     * @throws ConfigurationException if their directory is missing or cannot be read
+     * @throws ConfigurationException if the jar directory is missing or unreadable
      */
     static DatabaseChoice choice(String section, Configuration configuration, TextFileReader files) throws ConfigurationException {
         ClassLoader drivers = section.startsWith(DatabaseChoice.PLUGIN) ? plugins(section, configuration) : DriverLibraries.loader();

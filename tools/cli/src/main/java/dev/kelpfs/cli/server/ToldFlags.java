@@ -9,14 +9,14 @@ import dev.kelpfs.rpc.ProcessFlags;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a process tells administrators about its command line. */
+/** Describes the command line of a process for reporting to administrators. */
 final class ToldFlags {
     private ToldFlags() {}
 
     static ProcessFlags of(String command, Invocation invocation) {
         String process = ProcessHandle.current().pid() + "-"
                 + ProcessHandle.current().info().startInstant().map(start -> Long.toString(start.toEpochMilli())).orElse("0");
-        // Both may name the file of options.
+        // Both flag sets may contain the options file flag.
         Stream<ShownFlag> global = invocation.global().shown().stream().filter(flag -> !flag.name().equals(FlagTable.OPTIONS));
         List<ProcessFlags.Value> values = Stream.concat(invocation.flags().shown().stream(), global)
                 .map(flag -> new ProcessFlags.Value(flag.name(), flag.value(), flag.defaultText(), text(flag.origin()))).toList();

@@ -6,8 +6,8 @@ import dev.kelpfs.flags.FlagType;
 import java.util.List;
 
 /**
- * Flags of {@code server} for the services that are not built yet, so that command lines of SeaweedFS are understood. A row
- * is name, type and default. Source: docs/protocol/command-line.md, weed server.
+ * Flags of {@code server} for unsupported services, accepted so that SeaweedFS command lines still parse. Each row
+ * holds a name, type and default. Source: docs/protocol/command-line.md, weed server.
  */
 final class UnsupportedServiceFlags {
     private static final String ROWS = """
@@ -24,7 +24,7 @@ final class UnsupportedServiceFlags {
 
     static final List<Flag> ALL = ROWS.lines().map(UnsupportedServiceFlags::row).toList();
 
-    /** Flags of the gateways, which {@code filer} has too. */
+    /** Gateway flags, which {@code filer} also accepts. */
     static final List<Flag> OF_FILER = ALL.stream().filter(flag -> !flag.name().startsWith("mq.")).toList();
 
     private UnsupportedServiceFlags() {}

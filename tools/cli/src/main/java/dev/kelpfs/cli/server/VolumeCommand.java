@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
-/** {@code weed volume}. Source: docs/protocol/command-line.md, weed volume. */
+/** The {@code weed volume} command. Source: docs/protocol/command-line.md, weed volume. */
 public final class VolumeCommand implements ServingCommand {
     private static final String ROLE = "volume";
     private static final int MAX_IDLE_SECONDS = 1 << 24;
@@ -108,16 +108,19 @@ public final class VolumeCommand implements ServingCommand {
         }
     }
 
-    /** The directory of {@code -dir.idx}. Logs a warning if the flags ask for another kind of index than the one in memory. */
+    /**
+     * Returns the {@code -dir.idx} directory. Logs a warning if the flags request an index type other than the
+     * in-memory one.
+     */
     static Optional<Path> indexDirectory(VolumeSettings settings, ScopedFlags flags, DirectoryFlags directories) throws StartException {
         Optional<String> notice = settings.indexNotice();
-        // No method reference here: the log line would name the library as its source.
+        // Not a method reference: the log line would be attributed to the library class.
         if (notice.isPresent()) LoggerFactory.getLogger(VolumeCommand.class).warn(notice.get());
         String text = flags.text("dir.idx");
         return text.isEmpty() ? Optional.empty() : Optional.of(directories.prepare(flags.name("dir.idx"), text));
     }
 
-    /** {@code -idleTimeout}. */
+    /** Returns the value of {@code -idleTimeout}. */
     static Duration idle(ScopedFlags flags) throws StartException {
         return Duration.ofSeconds(flags.integer("idleTimeout", 1, MAX_IDLE_SECONDS));
     }

@@ -3,9 +3,9 @@ package dev.kelpfs.cli.server;
 import dev.kelpfs.flags.Flag;
 import java.util.List;
 
-/** Flags of a volume server. Source: docs/protocol/command-line.md, weed volume. */
+/** Volume server flags. Source: docs/protocol/command-line.md, weed volume. */
 final class VolumeFlags {
-    /** Flags of a volume server, which {@code server} has with the prefix {@code volume.}. */
+    /** Flags shared with {@code server}, where they take the prefix {@code volume.}. */
     static final List<Flag> SHARED = List.of(
             Flag.integer("port", 8080, "HTTP port"),
             Flag.integer("port.grpc", 0, "gRPC port; 0 means the HTTP port plus 10000"),
@@ -38,11 +38,11 @@ final class VolumeFlags {
             Flag.toggle("images.fix.orientation", false, "rotate uploaded JPEGs according to their EXIF orientation"),
             Flag.toggle("pprof", false, "enable HTTP profiling").later("HTTP profiling; use jcmd and Flight Recorder"));
 
-    /** The name has the prefix {@code volume.} in both commands. */
+    /** Has the prefix {@code volume.} in both commands. */
     static final Flag UNTRUSTED_ENDPOINTS = Flag.toggle(
                     "volume.allowUntrustedRemoteEndpoints", false, "allow remote storage endpoints on any network");
 
-    /** Flags that only {@code weed volume} has, beside those of every server. */
+    /** Flags specific to {@code weed volume}, in addition to the common server flags. */
     static final List<Flag> ALONE = List.of(
             Flag.text("master", "localhost:9333", "master addresses, e.g. a:9333,b:9333"),
             Flag.text("mserver", "", "legacy alias for -master"),

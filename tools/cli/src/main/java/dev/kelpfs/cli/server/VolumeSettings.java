@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Creates the settings of a volume server from flags and configuration. Pure. */
+/** Builds the volume server settings from flags and configuration. Has no side effects. */
 final class VolumeSettings {
     private static final long MIB = 1 << 20;
     private static final int MAX_MIB = 1 << 30;
     private static final int MAX_SECONDS = 1 << 24;
 
-    /** Index kinds of SeaweedFS; all but the first are served by the same index in memory. */
+    /** SeaweedFS index types; all of them are backed by the same in-memory index. */
     private static final List<String> INDEX_KINDS = List.of("memory", "leveldb", "leveldbMedium", "leveldbLarge");
 
     private final ScopedFlags flags;
@@ -36,13 +36,17 @@ final class VolumeSettings {
         this.configuration = configuration;
     }
 
-    /** Settings that come from the flags of the whole process. */
+    /** Settings derived from process-wide flags. */
     @SuppressWarnings("AvoidCommonTypeNames") // java.lang.Process is not used here.
     record Process(
             ServerSettings server, List<ServerAddress> masters, List<Path> directories, Optional<Path> indexDirectory,
             String dataCenter, String rack, Duration idle, Duration preStop) {}
 
-    /** @throws StartException if a setting is invalid; the message names flag or key */
+    /**
+     * Builds the volume server configuration.
+     *
+     * @throws StartException if a setting is invalid; the message names the flag or key
+     */
     VolumeServerConfig config(Process process) throws StartException {
         checkIndexKind();
         int publicPort = flags.optionalPort("port.public");
@@ -67,15 +71,15 @@ final class VolumeSettings {
         }
     }
 
-    /** {@code -preStopSeconds}. */
+    /** Returns the value of {@code -preStopSeconds}. */
     Duration preStop() throws StartException {
         return Duration.ofSeconds(flags.integer("preStopSeconds", 0, MAX_SECONDS));
     }
 
     /**
-     * A warning if the flags ask for an index kind that is replaced by the one in memory.
+     * Returns a warning if the requested index type is replaced by the in-memory index.
      *
-     * @throws StartException if there is no such kind
+     * @throws StartException if the index type is unknown
      */
     Optional<String> indexNotice() throws StartException {
         checkIndexKind();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** {@code weed webdav}. Source: docs/protocol/command-line.md, weed webdav. */
+/** The {@code weed webdav} command. Source: docs/protocol/command-line.md, weed webdav. */
 public final class WebDavCommand implements ServingCommand {
     private static final FlagTable FLAGS = FlagTable.of(
             Stream.of(WebDavFlags.SHARED, WebDavFlags.ALONE, ProcessFlags.ALL).flatMap(List<Flag>::stream).toList());

@@ -3,7 +3,7 @@ package dev.kelpfs.cli.server;
 import dev.kelpfs.flags.Flag;
 import java.util.List;
 
-/** The flags of the WebDAV server. Source: docs/protocol/command-line.md, weed webdav. */
+/** WebDAV server flags. Source: docs/protocol/command-line.md, weed webdav. */
 final class WebDavFlags {
     static final List<Flag> SHARED = List.of(
             Flag.integer("port", 7333, "WebDAV server port"),
@@ -20,7 +20,7 @@ final class WebDavFlags {
             Flag.integer("cacheCapacityMB", 0, "cache size").later("disk cache for WebDAV"),
             Flag.integer("maxMB", 4, "split larger files into chunks of this size; if not set, the filer's chunk size is used"));
 
-    /** Flags that only {@code weed webdav} has, beside those of every server. */
+    /** Flags specific to {@code weed webdav}, in addition to the common server flags. */
     static final List<Flag> ALONE = List.of(GatewayFilers.FLAG);
 
     private WebDavFlags() {}

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The settings of the WebDAV server. Source: docs/webdav.md, Logins. */
+/** Builds the WebDAV server settings. Source: docs/webdav.md, Authentication. */
 final class WebDavSettings {
     static final String ROLE = "webdav";
     private static final int MOST_MEBIBYTES = 1024;
@@ -27,14 +27,18 @@ final class WebDavSettings {
 
     private WebDavSettings() {}
 
-    /** The settings of a server beside others in one process. */
+    /** Builds the configuration of a WebDAV server that shares its process with other servers. */
     static WebDavConfig config(
             ScopedFlags flags, ProcessContext context, HostAddresses hosts, SecuritySettings security, Identities identities)
             throws StartException {
         return config(flags, context, hosts.withoutGrpc(flags, 0, security), identities);
     }
 
-    /** @param identities those of files and of the environment */
+    /**
+     * Builds the configuration from the given server settings.
+     *
+     * @param identities identities loaded from files and the environment
+     */
     static WebDavConfig config(
             ScopedFlags flags, ProcessContext context, ServerSettings server, Identities identities) throws StartException {
         requireReplication(flags);
@@ -79,7 +83,11 @@ final class WebDavSettings {
         return new Component(KIND, ROLE, context -> WebDavServer.start(config, context.files(), context.environment()));
     }
 
-    /** @param filers in other processes */
+    /**
+     * Creates the component for remote filers.
+     *
+     * @param filers addresses of filers in other processes
+     */
     static Component component(WebDavConfig config, List<ServerAddress> filers) {
         return new Component(KIND, ROLE, context -> WebDavServer.start(config, filers, context.environment()));
     }

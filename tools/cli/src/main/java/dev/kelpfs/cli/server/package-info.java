@@ -1,11 +1,12 @@
 /**
- * The sub-commands that serve: {@code master}, {@code volume}, and {@code server} for both in one process. Start at
+ * Server subcommands: {@code master}, {@code volume}, and {@code server}, which runs both in one process. Start at
  * {@link dev.kelpfs.cli.server.ServerCommand}.
  *
- * <p>A command that serves has three parts: a table of flags ({@code ...Flags}), a function from flags and configuration to the
- * settings of its server ({@code ...Settings}), and a {@link dev.kelpfs.cli.server.ServingCommand} that names the servers to start as a
- * list of {@link dev.kelpfs.cli.server.Component}. {@link dev.kelpfs.cli.server.ServerProcess} owns what the servers of one process
- * share, reads the configuration again at HUP, and stops everything in the opposite order. {@code weed server} is a longer list.
+ * <p>A server command has three parts: a flag table ({@code ...Flags}), a function that maps flags and configuration to
+ * server settings ({@code ...Settings}), and a {@link dev.kelpfs.cli.server.ServingCommand} that lists the servers to
+ * start as {@link dev.kelpfs.cli.server.Component}s. {@link dev.kelpfs.cli.server.ServerProcess} owns the resources
+ * shared within a process, reloads the configuration on SIGHUP, and stops everything in reverse order.
+ * {@code weed server} simply has more components.
  *
  * <p>Source: docs/protocol/command-line.md, Signals, Addresses and ports, weed server.
  */

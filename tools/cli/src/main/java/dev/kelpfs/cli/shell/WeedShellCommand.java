@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** {@code weed shell}. Source: docs/protocol/command-line.md, Other commands. */
+/** The {@code weed shell} command. Source: docs/protocol/command-line.md, Other commands. */
 public final class WeedShellCommand implements Command {
     private static final String DEFAULT_MASTER = "localhost:9333";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -104,7 +104,7 @@ public final class WeedShellCommand implements Command {
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime, tls)) {
             boolean done = new Shell(options, shellContext, channels, System.getProperty("user.name", "unknown")).run();
-            // An interactive user has seen the errors, so the exit code is 0.
+            // An interactive user has already seen the errors, so exit with 0.
             return done || interactive ? ExitCode.OK : ExitCode.FAILED;
         } catch (IOException failed) {
             throw new StartException("cannot read commands: " + failed.getMessage(), failed);
@@ -129,7 +129,10 @@ public final class WeedShellCommand implements Command {
         }
     }
 
-    /** The filer of the flag. That of shell.toml counts only with the masters of the same file. */
+    /**
+     * Returns the filer given by the flag. The filer in shell.toml is used only if the masters also come from that
+     * file.
+     */
     private static Optional<ServerAddress> filer(Invocation invocation, Configuration configuration) throws StartException {
         String given = invocation.flags().text("filer");
         boolean isConfigured = given.isEmpty() && invocation.flags().text("master").isEmpty();

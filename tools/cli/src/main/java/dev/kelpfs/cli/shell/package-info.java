@@ -1,4 +1,4 @@
-/** The sub-command {@code shell}, which creates and runs the shell of the module {@code shell}. */
+/** The {@code shell} subcommand, which creates and runs the shell from the {@code shell} module. */
 @NullMarked
 package dev.kelpfs.cli.shell;
 

@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
-/** {@code weed filer.backup}. Source: docs/protocol/command-line.md, Commands. */
+/** The {@code weed filer.backup} command. Source: docs/protocol/command-line.md, Commands. */
 public final class FilerBackupCommand implements Command {
     private static final List<Flag> OWN_FLAGS = List.of(
             Flag.text("filer", "localhost:8888", "filer address"),

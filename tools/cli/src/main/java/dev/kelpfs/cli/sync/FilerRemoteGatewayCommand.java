@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** {@code weed filer.remote.gateway}. Source: docs/protocol/command-line.md, Other commands. */
+/** The {@code weed filer.remote.gateway} command. Source: docs/protocol/command-line.md, Other commands. */
 public final class FilerRemoteGatewayCommand implements Command {
     private static final List<Flag> OWN_FLAGS = List.of(
             Flag.text("filer", "localhost:8888", "filer address"),

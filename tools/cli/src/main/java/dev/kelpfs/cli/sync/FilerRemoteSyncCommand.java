@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** {@code weed filer.remote.sync}. Source: docs/protocol/command-line.md, Commands. */
+/** The {@code weed filer.remote.sync} command. Source: docs/protocol/command-line.md, Commands. */
 public final class FilerRemoteSyncCommand implements Command {
     private static final Duration CHECK = Duration.ofSeconds(5);
     private static final List<Flag> OWN_FLAGS = List.of(
@@ -90,7 +90,7 @@ public final class FilerRemoteSyncCommand implements Command {
         }
     }
 
-    /** While the filer does not answer, the directory counts as mounted. */
+    /** Returns whether the directory is mounted; assumes it is while the filer is unreachable. */
     private static boolean isMounted(WriteBack writeBack) {
         try {
             return writeBack.isMounted();

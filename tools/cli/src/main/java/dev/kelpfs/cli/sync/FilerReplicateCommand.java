@@ -25,7 +25,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code weed filer.replicate}. Source: docs/protocol/command-line.md, Commands. */
+/** The {@code weed filer.replicate} command. Source: docs/protocol/command-line.md, Commands. */
 public final class FilerReplicateCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(FollowerRun.FLAGS);
     private static final int GRPC_DISTANCE = 10_000;
@@ -88,7 +88,7 @@ public final class FilerReplicateCommand implements Command {
         }
     }
 
-    /** The address for gRPC, from which that for HTTP follows unless both ports are given. */
+    /** Parses the filer's gRPC address. The HTTP port is derived from it unless both ports are given. */
     private static ServerAddress source(Configuration configuration) throws ConfigurationException {
         String text = configuration.text(SOURCE + ".grpcAddress", "");
         int colon = text.lastIndexOf(':');

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** {@code weed filer.sync}. Source: docs/protocol/command-line.md, Commands. */
+/** The {@code weed filer.sync} command. Source: docs/protocol/command-line.md, Commands. */
 public final class FilerSyncCommand implements Command {
     private static final int MAX_PARALLEL = 1024;
     private static final int USUAL_PARALLEL = 32;

@@ -27,7 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** {@code weed filer.sync.verify}. Source: docs/protocol/command-line.md, Commands. */
+/** The {@code weed filer.sync.verify} command. Source: docs/protocol/command-line.md, Commands. */
 public final class FilerSyncVerifyCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.text("a", "", "filer address of cluster A"),

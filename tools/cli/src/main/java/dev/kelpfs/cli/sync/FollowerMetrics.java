@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
-/** Metrics of followers, read when they are requested. The name of the offset is that of SeaweedFS. */
+/** Follower metrics, computed at scrape time. The offset metric keeps its SeaweedFS name. */
 public final class FollowerMetrics {
     private static final double NANOS_PER_SECOND = 1e9;
 

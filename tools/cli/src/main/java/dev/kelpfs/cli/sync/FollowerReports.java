@@ -19,10 +19,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reports the status of followers to the filers that they follow, for the console, and has them do what its users want. */
+/**
+ * Reports follower status to the source filers for display in the console, and applies the state requested by console
+ * users.
+ */
 final class FollowerReports {
     private static final int FILE_MODE = 0600;
-    /** How often what users want is read. */
+    /** Interval between polls of the desired state. */
     private static final Duration ROUND = Duration.ofSeconds(2);
     private static final int ROUNDS_PER_REPORT = (int) (ReportFiles.PERIOD.toSeconds() / ROUND.toSeconds());
 
@@ -30,7 +33,7 @@ final class FollowerReports {
     private final ToolRun tool;
     private final List<? extends Follower> followers;
     private final Map<String, WantedState> known = new HashMap<>();
-    /** Those that are connected, by their addresses. */
+    /** Connected filers, keyed by address. */
     private final Map<String, FilerClient> filers = new HashMap<>();
 
     FollowerReports(Invocation invocation, ToolRun tool, List<? extends Follower> followers) {
@@ -55,7 +58,7 @@ final class FollowerReports {
 
     private void exchange(Follower follower, boolean isReportDue) {
         FollowerStatus status = follower.status();
-        // Commands with one filer name a directory of it as the source.
+        // Single-filer commands use a directory on that filer as the source.
         String source = status.source().startsWith("/") ? invocation.flags().text("filer") : status.source();
         try {
             FilerClient filer = filers.get(source);
@@ -66,20 +69,24 @@ final class FollowerReports {
             boolean isChanged = obey(follower, filer, name(status));
             if (isReportDue || isChanged) report(follower.status(), filer);
         } catch (IOException silent) {
-            // The follower itself waits for this filer, and says so.
+            // The follower is waiting for this filer too, and reports that itself.
         } catch (IllegalArgumentException noFiler) {
-            // Changes from a queue: there is no filer to tell.
+            // The changes come from a queue, so there is no filer to report to.
         }
     }
 
-    /** @return whether something new is wanted */
+    /**
+     * Applies the desired state to the follower.
+     *
+     * @return whether the desired state changed
+     */
     private boolean obey(Follower follower, FilerClient filer, String report) throws IOException {
         WantedState wanted = WantedState.find(filer, report);
         WantedState before = known.put(report, wanted);
-        // The follower itself reads it at its start, perhaps while it was changed.
+        // The follower reads the state at startup, which may race with an update.
         if (follower.status().isPaused() != wanted.isPaused()) follower.setPaused(wanted.isPaused());
         if (wanted.equals(before == null ? WantedState.USUAL : before)) return false;
-        // After a start, all failed paths are due anyway; one that was skipped earlier may have changed since.
+        // After startup all failed paths are retried anyway, and a previously skipped path may have changed since.
         if (before != null && wanted.retried().isAfter(before.retried())) follower.retryFailed();
         if (before != null) wanted.skippedSince(before).forEach(follower::skip);
         return true;

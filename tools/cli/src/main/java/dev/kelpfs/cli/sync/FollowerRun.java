@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** What the commands that follow changes share: they run until they are stopped, and report their progress as metrics or JSON. */
+/** Shared run loop of the commands that follow changes: runs until stopped and reports progress as metrics or JSON. */
 final class FollowerRun {
     private static final Duration REPORT_PERIOD = Duration.ofSeconds(10);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
@@ -42,7 +42,7 @@ final class FollowerRun {
 
     private FollowerRun() {}
 
-    /** The value of {@code -maxMBps}; 0 for no limit. */
+    /** Returns the {@code -maxMBps} limit in bytes per second; 0 means unlimited. */
     static long bytesPerSecond(FlagValues flags) throws WrongArgumentsException {
         long mebibytes = flags.integer("maxMBps");
         if (mebibytes >= 0 && mebibytes <= MAX_MEBIBYTES) return mebibytes << 20;
@@ -50,9 +50,9 @@ final class FollowerRun {
     }
 
     /**
-     * Returns when the process is told to stop: false if something is missing at the target.
+     * Blocks until the process is signaled to stop, then returns false if anything is missing on the target.
      *
-     * @param followers of the process
+     * @param followers the followers in this process
      * @throws IOException if the metrics port cannot be opened
      */
     static boolean untilStopped(Invocation invocation, ToolRun tool, List<? extends Follower> followers)
@@ -79,7 +79,7 @@ final class FollowerRun {
         }
     }
 
-    /** Whether nothing is missing at the target. What is, is the last that the command says. */
+    /** Returns whether the target is complete. Prints any failed paths as the command's final output. */
     private static boolean isComplete(ToolRun tool, List<FollowerStatus> all) {
         List<FollowerStatus> incomplete = all.stream().filter(each -> each.failed() > 0).toList();
         for (FollowerStatus each : incomplete) {
@@ -108,7 +108,9 @@ final class FollowerRun {
         }
     }
 
-    /** The first copy may take days. After it, a follower is always nearly done. */
+    /**
+     * Shows the progress of the initial copy, which may take days. After that, a follower is always nearly caught up.
+     */
     private static void showFirstCopy(Invocation invocation, Supplier<List<FollowerStatus>> status) {
         List<FollowerStatus> now = status.get();
         if (now.stream().noneMatch(FollowerStatus::isFirstCopy)) return;

@@ -15,9 +15,9 @@ import java.io.InterruptedIOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The repair of {@code weed filer.sync.verify}. */
+/** Implements the {@code -repair} option of {@code weed filer.sync.verify}. */
 final class VerificationRepair {
-    /** Limits the memory; further differences need another run. */
+    /** Bounds memory use; any further differences require another run. */
     static final int MAX_PATHS = 100_000;
     private static final Limits LIMITS = new Limits(32, 32, 0);
 

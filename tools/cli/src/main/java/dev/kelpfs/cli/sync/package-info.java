@@ -1,4 +1,6 @@
-/** Commands that continuously copy the changes of a filer. Each is a front end of a package of {@code dev.kelpfs.sync}. */
+/**
+ * Commands that continuously replicate a filer's changes. Each is a front end for a package in {@code dev.kelpfs.sync}.
+ */
 @NullMarked
 package dev.kelpfs.cli.sync;
 

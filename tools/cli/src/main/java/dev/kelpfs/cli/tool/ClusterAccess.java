@@ -9,13 +9,18 @@ import dev.kelpfs.core.tls.TlsSettings;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** TLS settings of tools, from {@code security.toml}. Source: docs/protocol/configuration.md, TLS between servers, HTTPS. */
+/**
+ * TLS settings for tools, loaded from {@code security.toml}. Source: docs/protocol/configuration.md, TLS between
+ * servers, HTTPS.
+ */
 public final class ClusterAccess {
     private ClusterAccess() {}
 
     /**
-     * @param say gets warnings about the file
-     * @throws ConfigurationException if a certificate cannot be used; the message names it
+     * Loads the client TLS settings.
+     *
+     * @param onWarning receives warnings about the file
+     * @throws ConfigurationException if a certificate is unusable; the message identifies it
      */
     public static ClientTls tls(Invocation invocation, Consumer<String> say) throws ConfigurationException {
         Configuration configuration = ConfigurationFiles.of(invocation).load(List.of("security"));

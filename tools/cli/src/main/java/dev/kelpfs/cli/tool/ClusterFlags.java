@@ -11,7 +11,7 @@ import dev.kelpfs.flags.Flag;
 import java.io.IOException;
 import java.util.List;
 
-/** Flags of the tools that are clients of a cluster, and the client options made from them. */
+/** Flags shared by tools that act as cluster clients, and the client options derived from them. */
 public final class ClusterFlags {
     public static final Flag MASTER =
             Flag.text("master", "localhost:9333", "comma-separated master addresses; one is enough, but listing all is recommended");
@@ -23,9 +23,11 @@ public final class ClusterFlags {
     private ClusterFlags() {}
 
     /**
-     * @param masters value of the flag above
-     * @throws WrongArgumentsException if the text names no master
-     * @throws IOException if certificates that the configuration names cannot be used
+     * Builds the client options.
+     *
+     * @param masters value of the {@link #MASTER} flag
+     * @throws InvalidArgumentsException if the value contains no master address
+     * @throws IOException if the configured certificates are unusable
      */
     public static ClientOptions options(Invocation invocation, ToolRun tool, String masters) throws IOException, WrongArgumentsException {
         try {
@@ -39,7 +41,7 @@ public final class ClusterFlags {
         }
     }
 
-    /** The placement of files, from the flags above. */
+    /** Returns the file placement specified by the collection, replication and disk flags. */
     public static Placement placement(Invocation invocation) throws WrongArgumentsException {
         String replication = invocation.flags().text(REPLICATION.name());
         try {
@@ -51,7 +53,7 @@ public final class ClusterFlags {
         }
     }
 
-    /** A time to live. */
+    /** Parses a TTL. */
     public static Ttl ttl(String text) throws WrongArgumentsException {
         try {
             return Ttl.parse(text);

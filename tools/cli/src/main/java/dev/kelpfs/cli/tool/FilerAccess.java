@@ -16,18 +16,18 @@ import java.util.List;
 
 /** Creates clients for the filers given by flags. */
 public final class FilerAccess {
-    /** Short, because these programs report that they wait and retry themselves. */
+    /** Kept short because these tools report the wait and do their own retries. */
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(5);
-    /** For the first answer of a filer; later requests can take longer. */
+    /** Timeout for a filer's first response; later requests may take longer. */
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(10);
 
     private FilerAccess() {}
 
     /**
-     * Connects to a filer that answers.
+     * Connects to a reachable filer.
      *
-     * @param flag holds the addresses of filers that share their names, comma separated
-     * @throws IOException with the address if none answers
+     * @param flag the flag holding the comma-separated addresses of filers that share a metadata store
+     * @throws IOException if no filer responds; the message includes the address
      */
     public static FilerClient connect(Invocation invocation, ToolRun tool, String flag) throws IOException, WrongArgumentsException {
         return answering(open(invocation, tool, flag));
@@ -57,13 +57,20 @@ public final class FilerAccess {
         }
     }
 
-    /** By the flag {@code filerProxy}, which has the side before its name if a command has two. */
+    /**
+     * Returns the access mode selected by the {@code filerProxy} flag, which is prefixed with the side in commands that
+     * have two.
+     */
     private static DataAccess access(FlagValues flags, String flag) {
         return flags.changed().stream().anyMatch(each -> each.name().equals(flag + ".filerProxy") || each.name().equals("filerProxy"))
                 ? DataAccess.THROUGH_FILER : DataAccess.DIRECT;
     }
 
-    /** @param options without TLS and time for retries, which are decided here */
+    /**
+     * Connects with the given options.
+     *
+     * @param options client options; the TLS settings and retry timeout are set here
+     */
     public static FilerClient connect(Invocation invocation, ToolRun tool, FilerClientOptions options) throws IOException {
         return answering(open(invocation, tool, options));
     }
@@ -77,7 +84,7 @@ public final class FilerAccess {
         }
     }
 
-    /** The same for programs that run for a long time: waits until the filer answers. */
+    /** Like {@code connect}, but waits until the filer responds. Intended for long-running tools. */
     public static FilerClient await(Invocation invocation, ToolRun tool, String flag) throws IOException, WrongArgumentsException {
         return await(tool, open(invocation, tool, flag));
     }
@@ -102,12 +109,12 @@ public final class FilerAccess {
         }
     }
 
-    /** An absolute path of a filer. */
+    /** Returns the flag's value as an absolute filer path. */
     public static String path(FlagValues flags, String flag) throws WrongArgumentsException {
         return checked(flag, flags.text(flag));
     }
 
-    /** Absolute paths of a filer, comma separated. */
+    /** Returns the flag's value as a list of comma-separated absolute filer paths. */
     public static List<String> paths(FlagValues flags, String flag) throws WrongArgumentsException {
         List<String> paths = list(flags, flag);
         for (String path : paths) checked(flag, path);
@@ -119,7 +126,7 @@ public final class FilerAccess {
         throw new WrongArgumentsException("-" + flag + ": path must start with /, got \"" + path + "\"");
     }
 
-    /** The items of a comma separated list, without spaces around them. */
+    /** Splits a comma-separated flag value and trims each item. */
     public static List<String> list(FlagValues flags, String flag) {
         return Arrays.stream(flags.text(flag).split(",")).map(String::strip).filter(item -> !item.isEmpty()).toList();
     }

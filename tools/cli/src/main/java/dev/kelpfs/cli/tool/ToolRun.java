@@ -19,7 +19,7 @@ public final class ToolRun {
         this.name = name;
     }
 
-    /** The work of a tool; returns false if it did not complete and has reported why. */
+    /** The body of a tool. Returns false if it did not complete and has already reported why. */
     @FunctionalInterface
     public interface Work {
         boolean run() throws IOException, WrongArgumentsException;
@@ -39,7 +39,7 @@ public final class ToolRun {
         }
     }
 
-    /** Prints a message that is not part of the output. */
+    /** Prints a diagnostic message to stderr. */
     public void say(String line) {
         err().println("weed " + name + ": " + line);
     }

@@ -1,6 +1,6 @@
 package dev.kelpfs.cli.tool;
 
-/** The flags or arguments of a tool are invalid; the message says which and what was expected. */
+/** Thrown when a tool's flags or arguments are invalid; the message identifies the argument and the expected value. */
 public final class WrongArgumentsException extends Exception {
     private static final long serialVersionUID = 1L;
 

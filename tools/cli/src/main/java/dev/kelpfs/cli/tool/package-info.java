@@ -1,5 +1,5 @@
 /**
- * Shared by all tools (commands that are no servers): exit codes, error messages and output formats. Start at
+ * Shared support for tools (non-server commands): exit codes, error messages and output formats. Start at
  * {@link dev.kelpfs.cli.tool.ToolRun}.
  */
 @NullMarked

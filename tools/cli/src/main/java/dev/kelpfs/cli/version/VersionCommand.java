@@ -10,11 +10,11 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Prints {@code version <size> <release> <commit> <os> <arch>}; scripts split it at spaces, so an unknown commit is an
- * empty field between two spaces. Source: docs/protocol/command-line.md, Other commands.
+ * Prints {@code version <size> <release> <commit> <os> <arch>}. Scripts split the line on spaces, so an unknown commit
+ * is an empty field between two spaces. Source: docs/protocol/command-line.md, Other commands.
  */
 public final class VersionCommand implements Command {
-    /** Processor names of SeaweedFS's tools. */
+    /** Maps JVM architecture names to those that SeaweedFS prints. */
     private static final Map<String, String> PROCESSORS =
             Map.of("x86_64", "amd64", "amd64", "amd64", "aarch64", "arm64", "arm64", "arm64", "x86", "386", "i386", "386");
 
@@ -50,7 +50,7 @@ public final class VersionCommand implements Command {
         return ExitCode.OK;
     }
 
-    /** The version line, see the class comment. */
+    /** Returns the version line; see the class comment for the format. */
     public static String line(String systemName, String processor) {
         String system = systemName.startsWith("Mac") ? "darwin" : systemName.toLowerCase(Locale.ROOT);
         return "version " + KelpVersion.SIZE_LIMIT + " " + KelpVersion.PROTOCOL + "  " + system + " "

@@ -1,4 +1,4 @@
-/** The sub-command {@code version}. */
+/** The {@code version} subcommand. */
 @NullMarked
 package dev.kelpfs.cli.version;
 

@@ -14,11 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A directory with the backup of a cluster of this process. */
+/** Directory that holds the backup of an in-process cluster. */
 record BackupDirectory(Path path) {
     private static final Disk DISK = RealDisk.create();
 
-    /** Starts the filer of a cluster. */
+    /** Starts the cluster's filer and connects to it. */
     static FilerClient connect(InProcessCluster cluster) throws Exception {
         return FilerClient.connect(FilerClientOptions.of(cluster.startFiler().address()));
     }
@@ -34,7 +34,7 @@ record BackupDirectory(Path path) {
         return SavedCluster.open(context(), path, channels);
     }
 
-    /** The result of {@code cluster.backup}, and what it says. */
+    /** Result of {@code cluster.backup} and the problems it reported. */
     record Saved(ClusterBackup.Report report, List<String> problems) {}
 
     Saved save(InProcessCluster cluster, FilerClient filer) throws IOException {

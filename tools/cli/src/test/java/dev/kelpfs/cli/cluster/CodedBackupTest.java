@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Erasure-coded volumes in the backup of a cluster. */
+/** Tests cluster backups of erasure-coded volumes. */
 @ExtendWith(TestDirectories.class)
 class CodedBackupTest {
     private static final int FILES = 20;
@@ -38,7 +38,7 @@ class CodedBackupTest {
                 assertThat(saved.report().copiedBytes()).isPositive();
                 assertSame(backup, cluster, files);
 
-                // The second run copies no shard again, but the deletions since.
+                // The second run copies no shards, only the deletions since the first run.
                 files.delete(cluster.servers().get(2).address(), files.first());
                 assertThat(backup.save(cluster, filer).report().copiedBytes()).isZero();
                 assertSame(backup, cluster, files);
@@ -54,7 +54,10 @@ class CodedBackupTest {
         }
     }
 
-    /** Servers report their shards after themselves, and a plain volume may be known for a moment after it was deleted. */
+    /**
+     * Waits until the master lists only the given number of shards. Servers report their shards after they register,
+     * and a plain volume may still be listed briefly after it is deleted.
+     */
     private static void awaitShards(InProcessCluster cluster, StoredFiles files, int number) throws Exception {
         ClusterVolumes servers = new ClusterVolumes(List.of(cluster.masterAddress()), cluster.channels());
         long volume = Long.parseLong(files.volume());

@@ -31,13 +31,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A deletion from an erasure-coded volume reaches the servers that have missed it. */
+/** Tests that a deletion from an erasure-coded volume propagates to servers that missed it. */
 @ExtendWith(TestDirectories.class)
 class CodedDeletionsTest {
     private InProcessCluster cluster;
     private StoredFiles files;
     private List<String> ids;
-    /** Has the first shard. The files are so small that all lie there: it reads them without hearing from another server. */
+    /**
+     * Server that holds the first shard. The files are so small that they all fit in that shard, so it reads them
+     * without contacting other servers.
+     */
     private Node reader;
     private Node other;
 
@@ -57,7 +60,7 @@ class CodedDeletionsTest {
         cluster.close();
     }
 
-    /** As after a loss of power: at its start there is nobody to ask. */
+    /** Simulates a power outage: when the first server starts, there are no peers to query. */
     @Test
     void alsoTheServerThatStartsFirst() throws Exception {
         reader.stop();
@@ -85,14 +88,14 @@ class CodedDeletionsTest {
         assertThat(status("GET", reader, ids.get(1))).as("after a batch delete").isEqualTo(404);
     }
 
-    /** With its last shard the old server gives up its journal. */
+    /** The source server discards its deletion journal along with its last shard. */
     @Test
     void whenShardsMoveMeanwhile() throws Exception {
         VolumeShards volume = view().coded().get(VolumeId.parse(files.volume()));
         int shards = volume.on(other.grpc());
         List<ShardPlacement.Move> moves = IntStream.range(0, Integer.SIZE).filter(shard -> (shards >> shard & 1) == 1)
                 .mapToObj(shard -> new ShardPlacement.Move(shard, other.grpc(), reader.grpc())).toList();
-        // A move looks at the cluster when the shards are copied and mounted.
+        // A move fetches the cluster view once the shards are copied and mounted.
         EcContext deleting = new EcContext(cluster.channels(), cluster.random(), () -> {
             deleteOnlyAt(other, ids.get(0));
             return view();
@@ -104,7 +107,7 @@ class CodedDeletionsTest {
         assertThat(status("GET", reader, ids.get(0))).isEqualTo(404);
     }
 
-    /** What a deletion leaves that has reached no other server. */
+    /** Simulates a deletion that reached no other server. */
     private void deleteOnlyAt(Node server, String id) {
         FileId file = FileId.parse(id);
         stub(server).volumeEcBlobDelete(

@@ -21,11 +21,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Two copies of a volume that are not equal, and what the cluster does about it without being asked. */
+/** Tests how the cluster automatically reconciles diverged replicas of a volume. */
 @ExtendWith(TestDirectories.class)
 class DifferentCopiesTest {
     private static final int FILES = 5;
-    /** Has a server answer for its own copy only, and change only that. */
+    /** Query that makes a server read only its local replica. {@link #LOCAL_WRITE} does the same for writes. */
     private static final String OWN_COPY = "?proxied=true";
     private static final String ONLY_HERE = "?type=replicate";
 
@@ -44,7 +44,7 @@ class DifferentCopiesTest {
             Await.until("the record is repaired", Await.LONGEST,
                     () -> Arrays.equals(get(files, one, damaged + OWN_COPY).body(), content));
 
-            // A write that each copy has missed, and a deletion that a vacuum has removed from the index.
+            // Each replica misses one write, and one misses a deletion that a vacuum then removes from the index.
             String onlyOne = files.freshId(FILES);
             String onlyTwo = files.freshId(FILES + 1);
             files.post(one.address(), onlyOne + ONLY_HERE, new byte[] {1});
@@ -64,7 +64,7 @@ class DifferentCopiesTest {
         }
     }
 
-    /** As after a kill: the last write had reached only this server. */
+    /** Simulates a crash in which the last write reached only the failed server. */
     @Test
     void aSurplusCopyGivesTheOthersItsFilesAndGoes(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = new InProcessCluster(directory, InProcessCluster.repairAfter(Duration.ofSeconds(1)))) {
@@ -75,10 +75,11 @@ class DifferentCopiesTest {
             files.post(lost.address(), last + ONLY_HERE, new byte[] {1});
             lost.stop();
             Await.until("the replica is recreated elsewhere", Await.LONGEST, () -> files.onDisk("\\.dat").size() == 3);
-            // The copy that comes back has an older version of this one.
+            // The returning replica will hold a stale version of this file.
             InProcessCluster.Node other = holders(cluster, files).stream()
                     .filter(InProcessCluster.Node::isRunning).findFirst().orElseThrow();
-            // The first try may have reached one of the copies: then the next one finds nothing to change there, and says 204.
+            // The first attempt may have reached one replica; the retry then finds nothing to change there and returns
+            // 204.
             Await.until("it is overwritten", Await.LONGEST, () -> files.send("POST", other.address() + "/" + files.first(),
                     new byte[] {7, 8, 9}).statusCode() / 100 == 2);
             files.live().put(files.first(), new byte[] {7, 8, 9});
@@ -92,7 +93,7 @@ class DifferentCopiesTest {
         }
     }
 
-    /** With one copy too many, writes may reach only one of them. */
+    /** When a volume is over-replicated, a write may reach only one of the replicas. */
     @Test
     void aCopyThatIsDeletedOnCommandGivesTheOthersItsFiles(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = new InProcessCluster(directory)) {

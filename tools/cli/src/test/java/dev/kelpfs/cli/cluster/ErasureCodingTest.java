@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Erasure coding in a cluster, by the commands of the shell and by the master itself. */
+/** Tests erasure coding in a cluster, triggered by shell commands and by the master. */
 @ExtendWith(TestDirectories.class)
 class ErasureCodingTest {
     private static final String SHARDS = "\\.ec[0-9]+";
@@ -44,7 +44,7 @@ class ErasureCodingTest {
             assertThat(files.onDisk(SHARDS)).hasSize(14);
             files.assertAsStored("encoded");
 
-            // One server is down while files are deleted, and learns of the deletions when it is back.
+            // One server is down while files are deleted, and catches up on the deletions when it returns.
             cluster.servers().getLast().stop();
             List<String> unwanted = List.copyOf(files.live().keySet()).subList(3, 12);
             for (int i = 0; i < unwanted.size(); i++) files.delete(cluster.servers().get(i % 4).address(), unwanted.get(i));
@@ -68,7 +68,7 @@ class ErasureCodingTest {
         }
     }
 
-    /** The copy that comes back is older than the shards, and knows nothing of what was deleted from them. */
+    /** The returning replica is older than the shards and has missed the deletions made since encoding. */
     @Test
     void aCopyThatWasAwayDuringTheCodingGoesWhenItComesBack(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
@@ -86,7 +86,7 @@ class ErasureCodingTest {
         }
     }
 
-    /** As writes leave them that have reached one copy only. */
+    /** Simulates writes that reached only one replica. */
     @Test
     void filesThatOnlyOneCopyHasAreCodedToo(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
@@ -114,7 +114,7 @@ class ErasureCodingTest {
         }
     }
 
-    /** First a server is lost for a while, then four come that are new. No read fails meanwhile. */
+    /** One server goes down temporarily, then four new ones join. No read may fail in the meantime. */
     @Test
     void shardsAreSpreadAnewWhileTheyAreRead(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
@@ -168,7 +168,7 @@ class ErasureCodingTest {
         return count;
     }
 
-    /** The file is computed from the other shards, and the damaged one is restored soon. */
+    /** The read is reconstructed from the other shards, and the corrupt shard is repaired shortly afterwards. */
     @Test
     void aFlippedBitIsHealed(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
@@ -184,7 +184,7 @@ class ErasureCodingTest {
             files.assertAsStored("with a second flipped bit");
             Await.until("the shard is repaired again", Await.LONGEST, () -> Arrays.equals(Files.readAllBytes(first), stored));
 
-            // Parity, which no read touches: only a scrub finds it.
+            // Reads never touch a parity shard, so only a scrub finds this corruption.
             Path parity = files.onDisk("\\.ec11").getFirst();
             byte[] intact = Files.readAllBytes(parity);
             flip(parity, 17);
@@ -195,7 +195,7 @@ class ErasureCodingTest {
         }
     }
 
-    /** Nine shards, of which three may be lost; the master learns that from the servers. */
+    /** Uses nine shards, tolerating the loss of three. The master learns the ratio from the volume servers. */
     @Test
     void anotherRatioServesFromTheFirstShardToTheLast(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
@@ -224,7 +224,7 @@ class ErasureCodingTest {
         }
     }
 
-    /** The index is the same on all servers, so shards without one are not lost. */
+    /** All servers have the same index, so shards that have lost theirs can be recovered. */
     @Test
     void shardsWhoseIndexIsLostAreServedAgain(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
@@ -271,7 +271,7 @@ class ErasureCodingTest {
             throws IOException, InterruptedException {
         InProcessCluster cluster = new InProcessCluster(directory, maintenance);
         for (int i = 0; i < 5; i++) cluster.startServer("v" + i, "rack");
-        // Shards go only to servers that the master knows.
+        // Shards are only placed on servers that have registered with the master.
         cluster.startStopped();
         return cluster;
     }
@@ -283,7 +283,7 @@ class ErasureCodingTest {
         }
     }
 
-    /** Servers with a plain copy. */
+    /** Returns the servers that hold a plain replica. */
     private static List<InProcessCluster.Node> holders(InProcessCluster cluster, StoredFiles files) {
         return cluster.servers().stream().filter(server -> Files.exists(server.data().resolve(files.volume() + ".dat"))).toList();
     }

@@ -18,19 +18,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls to volume servers that fail from a chosen one on, because one of the two sides has died. Calls are counted from 1. Safe for all
- * threads.
+ * Injects faults into volume server calls: starting at a chosen call, they fail as if the client or the server had
+ * crashed. Calls are numbered from 1. Thread-safe.
  */
 final class FaultyCalls implements AutoCloseable {
-    /** Who dies, and when. */
+    /** Which side crashes, and when. */
     enum Death {
-        /** The client, before it sends the call. */
+        /** The client crashes before sending the call. */
         CLIENT_BEFORE,
-        /** The client, after it has sent the call. */
+        /** The client crashes after sending the call. */
         CLIENT_DURING,
-        /** The server, before the call reaches it. */
+        /** The server crashes before receiving the call. */
         SERVER_BEFORE,
-        /** The server, after it has done its work, before it responds. */
+        /** The server crashes after processing the call but before responding. */
         SERVER_AFTER
     }
 
@@ -42,7 +42,11 @@ final class FaultyCalls implements AutoCloseable {
     private final RpcChannels channels = new RpcChannels(Channel::new);
     private volatile boolean clientIsDead;
 
-    /** @param at number of the call at which somebody dies; 0 for none */
+    /**
+     * Creates a fault injector.
+     *
+     * @param at number of the call at which to crash; 0 for none
+     */
     FaultyCalls(InProcessCluster cluster, int at, Death death) {
         this.cluster = cluster;
         this.at = at;
@@ -53,12 +57,12 @@ final class FaultyCalls implements AutoCloseable {
         return channels;
     }
 
-    /** How many calls there were. */
+    /** Returns the number of calls so far. */
     int count() {
         return calls.get();
     }
 
-    /** Whether the chosen call was reached. */
+    /** Returns whether the chosen call has been reached. */
     boolean hasStruck() {
         return at > 0 && calls.get() >= at;
     }
@@ -147,7 +151,7 @@ final class FaultyCalls implements AutoCloseable {
         }
     }
 
-    /** Is never sent. */
+    /** A call that is never sent. */
     private static final class FailedCall<Q, A> extends ClientCall<Q, A> {
         @Override
         public void start(Listener<A> listener, Metadata headers) {
@@ -156,26 +160,26 @@ final class FaultyCalls implements AutoCloseable {
 
         @Override
         public void request(int messages) {
-            // There are none.
+            // There are no messages.
         }
 
         @Override
         public void cancel(@Nullable String message, @Nullable Throwable cause) {
-            // It has ended.
+            // Already closed.
         }
 
         @Override
         public void halfClose() {
-            // Nobody listens.
+            // Discarded.
         }
 
         @Override
         public void sendMessage(Q message) {
-            // Nobody listens.
+            // Discarded.
         }
     }
 
-    /** Is cancelled as soon as the request is sent. */
+    /** A call that is cancelled as soon as the request is sent. */
     private static final class CancelledCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
         CancelledCall(ClientCall<Q, A> call) {
             super(call);
@@ -188,7 +192,7 @@ final class FaultyCalls implements AutoCloseable {
         }
     }
 
-    /** Is carried out, but its response is lost. */
+    /** A call that is processed but whose response is lost. */
     private static final class UnansweredCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
         private final Runnable afterwards;
 
@@ -202,7 +206,7 @@ final class FaultyCalls implements AutoCloseable {
             super.start(new SimpleForwardingClientCallListener<>(listener) {
                 @Override
                 public void onMessage(A message) {
-                    // Lost. The next one is requested, so that the call goes on to its end.
+                    // Drop the message, but request the next one so that the call runs to completion.
                     request(1);
                 }
 

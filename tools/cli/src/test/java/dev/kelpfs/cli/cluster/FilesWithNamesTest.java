@@ -73,9 +73,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The commands of the shell for files with names, on a cluster with a filer. */
+/** Tests the shell commands that operate on the filer namespace. */
 class FilesWithNamesTest {
-    /** Fewer than the backup bears. */
+    /** Number of rename rounds; below the limit that a backup tolerates. */
     private static final int RENAMES = 100;
 
     private static TestDirectory directory;
@@ -108,7 +108,9 @@ class FilesWithNamesTest {
         return ended.out();
     }
 
-    /** The backup had files that nobody knows, and said that it was complete. */
+    /**
+     * Regression test: the backup contained internal version files instead of objects, yet reported itself complete.
+     */
     @Test
     void aBackupHasTheLatestVersionsOfObjects() throws Exception {
         version("kept", 1, "old");
@@ -141,7 +143,11 @@ class FilesWithNamesTest {
         }
     }
 
-    /** Adds a version as S3 gateways do. @param content empty for a delete marker */
+    /**
+     * Adds a version the way an S3 gateway does.
+     *
+     * @param content empty for a delete marker
+     */
     private static void version(String key, int number, String content) throws IOException {
         String folder = "/buckets/versions/" + key + ".versions";
         ByteString name = ByteString.copyFromUtf8("v_" + number);
@@ -153,14 +159,14 @@ class FilesWithNamesTest {
                 .putExtended("Seaweed-X-Amz-Latest-Version-File-Name", name)).build());
     }
 
-    /** A backup looks up again what was moved while it read the directories. */
+    /** A backup rescans paths that were moved during its directory walk. */
     @Test
     void movedPathsAreFound() throws Exception {
         store("/moved/old/file", new byte[] {1});
         long start = filer.latestChangeNanos();
         store("/moved/stays", new byte[] {1});
         filer.rename("/moved/old", "/moved/new");
-        // Not all contents of the directory need to be announced by now.
+        // Events for the directory's children may not have been published yet.
         MovedPaths moved = new MovedPaths(filer, start);
         assertThat(moved.next()).isTrue();
         assertThat(moved.roots()).containsExactly("/moved/new", "/moved/old");
@@ -199,7 +205,7 @@ class FilesWithNamesTest {
         }
     }
 
-    /** A message may be older than the file that is there now, or tell of one that was deleted since. */
+    /** A queued event may be older than the current file, or refer to a file that has since been deleted. */
     @Test
     void changesOfAQueueAreConfirmedWhenTheFilesAreCopied() throws Exception {
         store("/queued/a", new byte[] {1, 2});
@@ -220,7 +226,7 @@ class FilesWithNamesTest {
         }
     }
 
-    /** Else the backup would lack all files that were there before: as on a new disk, or beside one that is not mounted. */
+    /** Resuming on a new or unmounted disk would leave all pre-existing files out of the backup. */
     @Test
     void aBackupDoesNotGoOnInAnotherDirectory() throws Exception {
         store("/kept/a", new byte[] {1, 2});
@@ -233,7 +239,7 @@ class FilesWithNamesTest {
         backUp(copies, true);
     }
 
-    /** It told again and again of each file. */
+    /** Regression test: the backup kept reporting an error for every file. */
     @Test
     void aBackupWithoutItsBucketDoesNotBegin() throws Exception {
         try (UnsteadyStorage storage = new UnsteadyStorage("a", new byte[1])) {
@@ -306,7 +312,7 @@ class FilesWithNamesTest {
         done("fs.rm -r /buckets/objects");
     }
 
-    /** A new receiver heard of changes only. */
+    /** Regression test: a new subscriber only received changes, not existing files. */
     @Test
     void queuesAreToldOfFilesThatAreThereAlready() throws Exception {
         store("/told/deep/file", new byte[5]);
@@ -400,7 +406,7 @@ class FilesWithNamesTest {
                 .contains("file: /checked/damaged: ", "verified 1 files, error 1 files\n");
     }
 
-    /** Filers of several groups share the volumes, and the collections of buckets with the same names. */
+    /** Filer groups share volumes, and buckets with the same name share a collection. */
     @Test
     void whatAnotherGroupOfFilersHasIsNoOrphanAndOutlivesABucketOfTheSameName() throws Exception {
         byte[] content = new Seed(5).bytes(9_000);
@@ -418,7 +424,7 @@ class FilesWithNamesTest {
             assertThat(cluster.shell("lock; collection.delete -collection=twice -apply").err())
                     .contains("collection twice holds the data of bucket twice on filer " + started.address().http());
             assertContent(other, content);
-            // Reading the names of the first filer takes hours in a large cluster.
+            // In a large cluster, scanning the first filer's metadata takes hours.
             Ended check = cluster.shell("lock; volume.fsck -cutoffTimeAgo=0s -reallyDeleteFromVolume", new ByteArrayOutputStream() {
                 @Override
                 public synchronized void write(byte[] text, int from, int length) {
@@ -432,7 +438,7 @@ class FilesWithNamesTest {
         whatAGroupHasThatIsStoppedStays(content);
     }
 
-    /** Each start with an empty store would leave one more to wait for. */
+    /** Otherwise, every start with an empty store would leave another offline filer to wait for. */
     @Test
     void nobodyWaitsForAFilerThatNeverHadAFile() throws Exception {
         try (Server unused = cluster.startFiler("unused");
@@ -460,7 +466,9 @@ class FilesWithNamesTest {
         }
     }
 
-    /** Filers of SeaweedFS do not tell which names they have, and none of Kelp follows them without a group. */
+    /**
+     * SeaweedFS filers do not report which metadata store they use, and Kelp filers do not follow them without a group.
+     */
     @Test
     void whatAFilerOfSeaweedFsHasOutlivesABucketOfTheSameName() throws Exception {
         byte[] content = new Seed(6).bytes(9_000);
@@ -483,7 +491,10 @@ class FilesWithNamesTest {
         filer.data().discard(other.getChunksList());
     }
 
-    /** Asks the volume server, because clients keep in memory what they have stored. */
+    /**
+     * Returns whether the file's data exists. Queries the volume server directly, because clients cache what they have
+     * written.
+     */
     private static boolean isThere(Entry file) throws Exception {
         FileId data = ChunkIds.of(file.getChunks(0)).orElseThrow();
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + cluster.servers().getFirst().address() + "/" + data)).build();
@@ -501,7 +512,7 @@ class FilesWithNamesTest {
         public void onCompleted() {}
     }
 
-    /** Its files look like orphans, and nobody can say whether it has a bucket. */
+    /** While a group is offline, its files look like orphans and its buckets are unknown. */
     private static void whatAGroupHasThatIsStoppedStays(byte[] content) throws Exception {
         Await.until("the masters report the filer offline", Await.LONGEST,
                 () -> cluster.shell("cluster.ps").out().contains(" in group others is offline (since "));
@@ -545,7 +556,7 @@ class FilesWithNamesTest {
         }
     }
 
-    /** Each stored what it had read before the others stored theirs. */
+    /** Regression test: concurrent read-modify-write cycles overwrote each other's rules. */
     @Test
     void rulesOfSeveralShellsAtTheSameTimeAreAllKept() throws Exception {
         List<String> prefixes = IntStream.range(0, 8).mapToObj(i -> "/at-once/" + i + "/").toList();
@@ -569,7 +580,7 @@ class FilesWithNamesTest {
             @Override
             public synchronized void write(byte[] text, int offset, int length) {
                 super.write(text, offset, length);
-                // It knows the volumes by now, and begins to search them.
+                // At this point fsck has listed the volumes and is about to scan them.
                 if (isDeleted[0] || !toString(UTF_8).contains("the filer has")) return;
                 isDeleted[0] = true;
                 try {
@@ -603,7 +614,7 @@ class FilesWithNamesTest {
         assertThat(filer.find("/found/file")).isPresent();
     }
 
-    /** The client pauses while the file is deleted and its space is freed. */
+    /** The client pauses while the file is deleted and its space is reclaimed. */
     @Test
     void aDownloadEndsWellThoughTheFileIsDeleted() throws Exception {
         byte[] content = new Seed(5).bytes(40 << 20);
@@ -624,7 +635,7 @@ class FilesWithNamesTest {
         }
     }
 
-    /** Where the last chunk of a file is. */
+    /** Returns the URL of a file's last chunk. */
     private static URI dataOf(String path) throws IOException {
         FileChunk chunk = filer.find(path).orElseThrow().getChunksList().getLast();
         return URI.create("http://" + cluster.servers().getFirst().address() + "/" + ChunkIds.of(chunk).orElseThrow());
@@ -661,7 +672,7 @@ class FilesWithNamesTest {
         byte[] content = new Seed(4).bytes(50_000);
         store("/merged/file", content);
         long from = volumeOf("/merged/file");
-        // The master makes one volume first, and the others when no more servers seem to come.
+        // The master creates one volume first, and the rest once no more servers appear to be joining.
         Await.until("a file is in another volume", Await.LONGEST, () -> {
             store("/merged/other", new byte[3_000]);
             return volumeOf("/merged/other") != from;
@@ -682,7 +693,7 @@ class FilesWithNamesTest {
         assertThat(done(change + " -force")).contains("/merged/file\n", "would be updated");
     }
 
-    /** Files with very many chunks have lists of chunks that are stored like data. */
+    /** Files with many chunks use chunk manifests, which are stored like ordinary data. */
     @Test
     void listsOfChunksAreMovedWithTheirChunks() throws Exception {
         byte[] content = new Seed(5).bytes(9_000);
@@ -706,7 +717,7 @@ class FilesWithNamesTest {
         assertThat(moved).hasSize(10).extracting(chunk -> ChunkIds.of(chunk).orElseThrow().volume()).doesNotContain(from);
         assertThat(read("/lists/file")).isEqualTo(content);
 
-        // The same data, as if one of its volumes had had another number.
+        // The same data, as if one of its volumes had had a different id.
         VolumeId other = new VolumeId(4_000_000);
         VolumeId renamed = to;
         List<FileChunk> data = moved.stream().filter(chunk -> !chunk.getIsChunkManifest())
@@ -794,7 +805,7 @@ class FilesWithNamesTest {
         assertThat(done("s3.config.show")).contains("identities: 0", "groups: 0", "policies: 1  readers");
     }
 
-    /** As they are on the page, but for another bucket and the place of a file. */
+    /** Runs the commands as documented, changing only the bucket name and a file path. */
     @Test
     void theCommandsOfTheS3PageWork() throws Exception {
         Path policy = directory.resolve("page.json");

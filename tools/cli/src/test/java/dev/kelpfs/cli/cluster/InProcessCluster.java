@@ -55,13 +55,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A master, several volume servers and a shell in this process, on free ports: ten times faster than real processes,
- * for tests that need no crash of a process.
+ * Runs a master, several volume servers and a shell in this process, on free ports. Ten times faster than real
+ * processes; for tests that do not need to crash one.
  */
 public final class InProcessCluster implements AutoCloseable {
     private static final int SLOTS = 50;
 
-    /** For a master that repairs nothing by itself. */
+    /** Maintenance settings that disable automatic repair. */
     static final Maintenance NO_REPAIR = repairAfter(Duration.ZERO);
 
     private final TestDirectory directory;
@@ -73,7 +73,7 @@ public final class InProcessCluster implements AutoCloseable {
     private @Nullable Server filer;
     private @Nullable LocalFiles files;
 
-    /** A volume server that can stop and come back at the same ports. */
+    /** A volume server that can be stopped and restarted on the same ports. */
     public final class Node {
         private final String name;
         private final PortPair ports = PortPair.reserve();
@@ -89,12 +89,12 @@ public final class InProcessCluster implements AutoCloseable {
             return directory.resolve(name);
         }
 
-        /** HTTP address, {@code host:port}. */
+        /** Returns the HTTP address as {@code host:port}. */
         public String address() {
             return HOST + ":" + ports.http();
         }
 
-        /** The same with the port of gRPC. */
+        /** Returns the address including the gRPC port. */
         public ServerAddress grpc() {
             return new ServerAddress(HOST, ports.http(), ports.grpc());
         }
@@ -107,7 +107,7 @@ public final class InProcessCluster implements AutoCloseable {
             return member.running().isPresent();
         }
 
-        /** Any thread. */
+        /** Stops the server. May be called from any thread. */
         public void stop() {
             member.stop();
         }
@@ -117,12 +117,20 @@ public final class InProcessCluster implements AutoCloseable {
         this(directory, Maintenance.DEFAULT);
     }
 
-    /** @param maintenance what the master does by itself */
+    /**
+     * Starts a cluster.
+     *
+     * @param maintenance the master's automatic maintenance settings
+     */
     public InProcessCluster(TestDirectory directory, Maintenance maintenance) throws IOException {
         this(directory, maintenance, RealDisk.create());
     }
 
-    /** @param disk for the files of all servers */
+    /**
+     * Starts a cluster.
+     *
+     * @param disk the disk on which all servers store their files
+     */
     public InProcessCluster(TestDirectory directory, Disk disk) throws IOException {
         this(directory, Maintenance.DEFAULT, disk);
     }
@@ -136,19 +144,23 @@ public final class InProcessCluster implements AutoCloseable {
         this.master = cluster.master().server();
     }
 
-    /** @param wait how long a copy must be missing until the master repairs it; zero for ever */
+    /**
+     * Returns maintenance settings with the given repair delay.
+     *
+     * @param wait how long a replica must be missing before the master repairs it; zero disables repair
+     */
     static Maintenance repairAfter(Duration wait) {
         Maintenance usual = Maintenance.DEFAULT;
         return new Maintenance(usual.garbageThreshold(), usual.parallelVacuumsPerServer(), usual.scripts(), usual.sleepMinutes(),
                 new RepairSettings(wait, 0, 1), EncodingSettings.OFF);
     }
 
-    /** What its servers run in. */
+    /** Returns the environment that the servers run in. */
     public ServerEnvironment environment() {
         return runtime.environment();
     }
 
-    /** Starts a server that stops with this cluster. */
+    /** Starts a server that is stopped along with this cluster. */
     public Member add(ServerFactory factory) throws IOException {
         return cluster.add(factory, runtime::environment);
     }
@@ -159,7 +171,7 @@ public final class InProcessCluster implements AutoCloseable {
         return server;
     }
 
-    /** Starts a filer, and waits until the shell finds it by the master. */
+    /** Starts a filer and waits until the shell can discover it through the master. */
     public Server startFiler() throws IOException, InterruptedException {
         Server started = add(ClusterBuilder.filer(directory.resolve("names"), identity()).withoutLocalVolumes()).server();
         filer = started;
@@ -168,20 +180,20 @@ public final class InProcessCluster implements AutoCloseable {
         return started;
     }
 
-    /** Starts another filer, with names of its own. The caller closes it. */
+    /** Starts another filer with a separate metadata store. The caller must close it. */
     Server startFiler(String group) throws IOException {
         return add(ClusterBuilder.filer(directory.resolve("names of " + group), config -> config.withGroup(group)).withoutLocalVolumes())
                 .server();
     }
 
-    /** The address of the filer, which must have been started. */
+    /** Returns the address of the filer, which must already be started. */
     public ServerAddress filer() {
         Server started = filer;
         if (started == null) throw new IllegalStateException("no filer was started");
         return started.address();
     }
 
-    /** The files of the filer, as gateways in its process get them. */
+    /** Returns the filer's files as seen by gateways in the same process. */
     public LocalFiles files() {
         return Objects.requireNonNull(files, "no filer was started");
     }
@@ -202,7 +214,7 @@ public final class InProcessCluster implements AutoCloseable {
         return master.address();
     }
 
-    /** Channels to all servers. */
+    /** Returns the RPC channels to all servers. */
     public RpcChannels channels() {
         return channels;
     }
@@ -211,13 +223,13 @@ public final class InProcessCluster implements AutoCloseable {
         return runtime.random();
     }
 
-    /** The cluster as the master describes it. */
+    /** Returns the topology reported by the master. */
     public TopologyInfo topology() {
         return SeaweedGrpc.newBlockingStub(channels.to(master.address())).withDeadlineAfter(30, TimeUnit.SECONDS)
                 .volumeList(VolumeListRequest.getDefaultInstance()).getTopologyInfo();
     }
 
-    /** Starts the servers that are stopped, and waits until the master knows all. */
+    /** Restarts all stopped servers and waits until every server has registered with the master. */
     public void startStopped() throws IOException, InterruptedException {
         for (Node server : servers) {
             if (!server.isRunning()) server.start();
@@ -226,19 +238,27 @@ public final class InProcessCluster implements AutoCloseable {
                 .flatMap(center -> center.getRackInfosList().stream()).mapToInt(RackInfo::getDataNodeInfosCount).sum() == servers.size());
     }
 
-    /** The result of a line in the shell. */
+    /** Result of running a shell command line. */
     public record Ended(boolean done, String out, String err) {}
 
     public Ended shell(String line) throws IOException, InterruptedException {
         return shell(line, new ByteArrayOutputStream());
     }
 
-    /** @param out gets what the line prints, while it runs */
+    /**
+     * Runs a shell command line.
+     *
+     * @param out receives the output while the command runs
+     */
     Ended shell(String line, ByteArrayOutputStream out) throws IOException, InterruptedException {
         return shell(line, out, Map.of());
     }
 
-    /** @param environment settings of {@code notification.toml}, such as {@code WEED_NOTIFICATION_WEBHOOK_ENABLED} */
+    /**
+     * Runs a shell command line.
+     *
+     * @param environment {@code notification.toml} settings, such as {@code WEED_NOTIFICATION_WEBHOOK_ENABLED}
+     */
     Ended shell(String line, ByteArrayOutputStream out, Map<String, String> environment) throws IOException, InterruptedException {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         try (RpcChannels channels = new RpcChannels(runtime.rpc())) {

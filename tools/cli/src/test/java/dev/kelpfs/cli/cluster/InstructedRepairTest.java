@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Administrators pause the repairs of the master, slow them down, choose one and break it off. */
+/** Tests pausing, throttling, prioritizing and cancelling the master's repairs. */
 @ExtendWith(TestDirectories.class)
 class InstructedRepairTest {
     private static final int FILES = 3;
@@ -21,13 +21,13 @@ class InstructedRepairTest {
 
     @Test
     void repairsDoWhatTheyAreTold(TestDirectory directory) throws Exception {
-        // It would wait for its server for an hour.
+        // Without intervention, the repair would wait an hour for the server to return.
         try (InProcessCluster cluster = new InProcessCluster(directory, InProcessCluster.repairAfter(Duration.ofHours(1)))) {
             for (int i = 0; i < 3; i++) cluster.startServer("v" + i, "rack");
             StoredFiles files = StoredFiles.store(cluster, FILES, "001", "");
             files.post(cluster.servers().getFirst().address(), files.freshId(FILES), new byte[LARGE]);
             String volume = files.volume();
-            // While its copies are made, one of them is missing for a moment.
+            // While the replicas are being created, one of them is briefly missing.
             Await.until("the volume needs no repair", Await.LONGEST,
                     () -> cluster.shell("cluster.repairs -first=" + volume).err().contains("has no pending repair"));
             assertThat(cluster.shell("cluster.repairs -pause").out()).contains("repairs paused");
@@ -39,7 +39,7 @@ class InstructedRepairTest {
             assertThat(cluster.shell("cluster.repairs -first=" + volume).out()).contains("once repairs resume");
             assertThat(cluster.shell("cluster.repairs").out()).contains("waiting, next: volume " + volume, "all repairs paused");
 
-            // The copy takes some seconds, which is time enough to break it off.
+            // At this rate the copy takes several seconds, long enough to cancel it.
             assertThat(cluster.shell("cluster.repairs -MBps=1").out()).contains("limited to 1 MiB/s");
             assertThat(cluster.shell("cluster.repairs -resume").out()).contains("repairs resumed");
             Await.until("the copy is in progress", Await.LONGEST,
@@ -58,7 +58,7 @@ class InstructedRepairTest {
         }
     }
 
-    /** Files of copies that are not complete. */
+    /** Counts the files of incomplete copies. */
     private static long countIncoming(InProcessCluster.Node server) throws IOException {
         Path directory = server.data().resolve(".kelp-incoming");
         if (!Files.isDirectory(directory)) return 0;

@@ -22,10 +22,10 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** {@code cluster.backup} while it is killed, and while files change. */
+/** Tests {@code cluster.backup} under crashes and concurrent file changes. */
 @ExtendWith(TestDirectories.class)
 class InterruptedBackupTest {
-    /** More than a complete run makes. */
+    /** Exceeds the number of calls in a complete run. */
     private static final int MOST_CALLS = 500;
 
     @Test
@@ -51,13 +51,13 @@ class InterruptedBackupTest {
                     assertThat(deadAt).as("call at which the backup crashes").isLessThan(MOST_CALLS);
                     try (SavedCluster saved = backup.open(cluster.channels())) {
                         saved.rollBack();
-                        // At the very end, the new backup is complete.
+                        // If the crash comes at the very end, the new backup is already complete.
                         assertThat(names(saved)).as("after call " + deadAt).isIn(before, after);
                     }
                     runs++;
                     deadAt += 8;
                 }
-                // Each volume takes some calls, and the master may have made only one for each collection by now.
+                // Each volume takes a few calls, and the master may have created only one volume per collection so far.
                 assertThat(runs).isGreaterThan(1);
                 try (SavedCluster saved = backup.open(cluster.channels())) {
                     assertThat(saved.rollBack()).as("no backup has started since").isFalse();
@@ -109,7 +109,7 @@ class InterruptedBackupTest {
         for (long id : volumes) saved.volumes().update(new VolumeId((int) id), server.grpc(), (_, _) -> { });
     }
 
-    /** Paths of all saved files, each of which must have its data. */
+    /** Returns the paths of all saved files, asserting that each one's data is in the backup. */
     private static Set<String> names(SavedCluster saved) throws IOException {
         Set<String> names = new TreeSet<>();
         saved.names().read(record -> {
@@ -128,7 +128,11 @@ class InterruptedBackupTest {
                 .setEntry(Entry.newBuilder().setName(path.substring(1)).addChunks(chunk)).build());
     }
 
-    /** Replaces a file, whose old data is gone then. @return the volume that had it */
+    /**
+     * Overwrites a file and discards its old data.
+     *
+     * @return the volume that held the old data
+     */
     private static int replace(FilerClient filer, String path, String collection) throws IOException {
         Entry old = filer.find(path).orElseThrow();
         store(filer, path, collection);
@@ -136,7 +140,11 @@ class InterruptedBackupTest {
         return Integer.parseInt(old.getChunks(0).getFileId().split(",")[0]);
     }
 
-    /** @return false if it died at the call of that number */
+    /**
+     * Runs a backup that crashes at the given call.
+     *
+     * @return false if it crashed
+     */
     private static boolean saveUntilCall(int number, BackupDirectory backup, InProcessCluster cluster, FilerClient filer)
             throws IOException {
         try (FaultyCalls calls = new FaultyCalls(cluster, number, Death.CLIENT_DURING)) {

@@ -50,9 +50,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Encoding, balancing, rebuilding and decoding a volume while the client or a server dies at a call. All files stay readable, deleted
- * ones stay deleted, and a repetition completes the work. A normal run takes a few of the hundreds of cases,
- * {@code -Dkelp.rounds=1000} all.
+ * Tests encoding, balancing, rebuilding and decoding a volume while the client or a server crashes at a chosen call.
+ * All files must stay readable, deleted files must stay deleted, and a retry must complete the operation. A normal run
+ * samples a few of the hundreds of cases; {@code -Dkelp.rounds=1000} runs them all.
  */
 @ExtendWith(TestDirectories.class)
 class InterruptedEncodingTest {
@@ -66,7 +66,7 @@ class InterruptedEncodingTest {
 
     private record Case(Operation operation, int call, Death death) {}
 
-    /** Work on a volume by way of these calls. */
+    /** An operation on a volume, run through the given context. */
     private interface Work {
         void run(EcContext context) throws StepFailedException, InterruptedException;
     }
@@ -97,7 +97,7 @@ class InterruptedEncodingTest {
         }
     }
 
-    /** One volume that is encoded, loses shards, is rebuilt and decoded, again and again. */
+    /** A volume that repeatedly is encoded, loses shards, and is rebuilt and decoded. */
     private static final class Scene {
         private final InProcessCluster cluster;
         private final StoredFiles files;
@@ -124,7 +124,11 @@ class InterruptedEncodingTest {
             return new EcContext(channels, cluster.random(), this::view, () -> true, Thread::sleep, _ -> { });
         }
 
-        /** @return the number of calls that each operation makes */
+        /**
+         * Runs one full cycle.
+         *
+         * @return the number of calls made by each operation
+         */
         Map<Operation, Integer> run(Case chosen) throws Exception {
             Map<Operation, Integer> calls = new EnumMap<>(Operation.class);
             calls.put(Operation.ENCODE, interrupted(Operation.ENCODE, chosen, this::encode));
@@ -199,7 +203,10 @@ class InterruptedEncodingTest {
             files.awaitAsStored("once " + what);
         }
 
-        /** A repetition removes shards that several servers have, and moves those that lie too close together. */
+        /**
+         * Rebalances, which removes duplicate shards and spreads out crowded ones, and asserts that each shard exists
+         * exactly once.
+         */
         private void eachShardOnce() throws Exception {
             balance(context(cluster.channels()));
             assertThat(files.onDisk("\\.ec[0-9]+")).extracting(Path::getFileName)
@@ -207,7 +214,7 @@ class InterruptedEncodingTest {
             assertThat(view().coded().get(id).shards().values()).allMatch(shards -> Integer.bitCount(shards) <= LOST);
         }
 
-        /** All shards of one server go to another one, and some of them are on both afterwards. */
+        /** Moves all shards of one server to another, leaving duplicates on both. */
         private void crowdShards() throws Exception {
             Map<ServerAddress, Integer> shards = view().coded().get(id).shards();
             List<ServerAddress> holders = new ArrayList<>(shards.keySet());
@@ -228,7 +235,7 @@ class InterruptedEncodingTest {
             });
         }
 
-        /** Whoever has the lock by now may delete the new copy of the shard, so the old one must stay. */
+        /** The new lock holder may delete the shard's new copy, so the old one must be kept. */
         private void loseLockDuringMove() throws Exception {
             VolumeShards volume = view().coded().get(id);
             List<ServerAddress> holders = List.copyOf(volume.shards().keySet());
@@ -259,14 +266,14 @@ class InterruptedEncodingTest {
             stub.volumeEcShardsDelete(VolumeEcShardsDeleteRequest.newBuilder().setVolumeId(id.bits()).addAllShardIds(shards).build());
         }
 
-        /** A decoding that was interrupted at its last call leaves that to an administrator. */
+        /** Marks the volume writable. A decode interrupted at its last call leaves this step to the administrator. */
         private void markWritable() {
             ServerAddress server = view().plain().get(id).getFirst().server();
             VolumeServerGrpc.newBlockingStub(cluster.channels().to(server))
                     .volumeMarkWritable(VolumeMarkWritableRequest.newBuilder().setVolumeId(id.bits()).build());
         }
 
-        /** A decoded volume has one copy. It takes files again when it has two. */
+        /** Restores the second replica. A decoded volume has only one, and needs both to accept writes. */
         private void restoreCopy() throws Exception {
             StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), 0);
             Await.until("there are two replicas", Await.LONGEST, () -> {

@@ -33,8 +33,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A copy of a volume is restored, and moved, while the client or a server dies at a call. All files stay readable, and new plans lead to
- * two equal copies. A normal run takes a few of the cases, {@code -Dkelp.rounds=1000} all.
+ * Tests restoring and moving a replica while the client or a server crashes at a chosen call. All files must stay
+ * readable, and replanning must converge on two identical replicas. A normal run samples a few cases;
+ * {@code -Dkelp.rounds=1000} runs them all.
  */
 @ExtendWith(TestDirectories.class)
 class InterruptedRepairTest {
@@ -72,7 +73,7 @@ class InterruptedRepairTest {
         }
     }
 
-    /** One volume that loses a copy and is moved, again and again. */
+    /** A volume that repeatedly loses a replica and is moved. */
     private static final class Scene {
         private final InProcessCluster cluster;
         private final StoredFiles files;
@@ -93,7 +94,11 @@ class InterruptedRepairTest {
             return RepairPlanner.plan(ClusterView.of(cluster.topology(), Set.of()), volume -> volume.id().equals(id));
         }
 
-        /** @return the number of calls that each operation makes */
+        /**
+         * Runs one full cycle.
+         *
+         * @return the number of calls made by each operation
+         */
         Map<Operation, Integer> run(Case chosen) throws Exception {
             Map<Operation, Integer> calls = new EnumMap<>(Operation.class);
             VolumeServerGrpc.newBlockingStub(cluster.channels().to(volume().servers().getFirst().address()))
@@ -117,7 +122,7 @@ class InterruptedRepairTest {
             return new VolumeStep.Move(volume, copy, free, "test");
         }
 
-        /** Whoever has the lock by now may delete one of the copies, so the move must not delete the other. */
+        /** The new lock holder may delete one of the replicas, so the move must not delete the other. */
         void loseLockDuringMove() throws Exception {
             StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), 0);
             VolumeStep move = move();
@@ -140,14 +145,14 @@ class InterruptedRepairTest {
             }
         }
 
-        /** As an administrator does: repairs until there is nothing left to do. */
+        /** Repeats repairs until there is nothing left to do, as an administrator would. */
         private void complete() throws Exception {
             StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), 0);
             Await.until("there are two replicas", Await.LONGEST, () -> {
                 for (VolumeStep step : plan()) runner.run(step, () -> true, _ -> { });
                 return volume().replicas().size() == 2 && plan().isEmpty();
             });
-            // A move that was killed leaves its source read-only.
+            // An interrupted move leaves its source read-only.
             for (StorageServer server : volume().servers()) {
                 VolumeServerGrpc.newBlockingStub(cluster.channels().to(server.address()))
                         .volumeMarkWritable(VolumeMarkWritableRequest.newBuilder().setVolumeId(id.bits()).build());

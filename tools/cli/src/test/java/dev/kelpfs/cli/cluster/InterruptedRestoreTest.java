@@ -18,11 +18,11 @@ import java.io.InputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** {@code cluster.restore} dies at one call after the other, and each next run goes on. */
+/** Crashes {@code cluster.restore} at successive calls and checks that each run resumes the previous one. */
 @ExtendWith(TestDirectories.class)
 class InterruptedRestoreTest {
     private static final int FILES = 6;
-    /** More than a complete run makes. */
+    /** Exceeds the number of calls in a complete run. */
     private static final int MOST_CALLS = 500;
 
     @Test
@@ -45,7 +45,7 @@ class InterruptedRestoreTest {
                 assertThat(runs).isGreaterThan(3);
                 for (int i = 0; i < FILES; i++) assertThat(content(to, "/saved/" + i)).isEqualTo("content of /saved/" + i);
 
-                // The backup belongs to the new cluster now, and cannot be replaced by one of the old.
+                // The backup now belongs to the new cluster, so the old cluster cannot overwrite it.
                 assertThatThrownBy(() -> save(backup, old, from)).hasMessageContaining("holds the backup of another cluster");
                 save(backup, next, to);
                 assertThatThrownBy(() -> restoreUntilCall(0, backup, next, to)).hasMessageContaining("the cluster already has volumes");
@@ -53,7 +53,7 @@ class InterruptedRestoreTest {
         }
     }
 
-    /** What the first run has restored, and users have changed since, stays. */
+    /** A second run must not overwrite entries that the first run restored and users have since changed. */
     @Test
     void aNameThatIsRefusedCanBeRestoredLater(TestDirectory directory, TestDirectory first, TestDirectory second) throws Exception {
         BackupDirectory backup = new BackupDirectory(directory.path());
@@ -80,7 +80,7 @@ class InterruptedRestoreTest {
                 assertThat(to.find("/deleted")).as("its data was deleted").isEmpty();
                 assertThat(to.find("/a").orElseThrow().getAttributes().getUid()).isEqualTo(77);
 
-                // A filer that has lost its names looks like this, and must not take the backup along.
+                // This resembles a filer that has lost its metadata, which must not wipe out the backup.
                 to.delete(DeleteEntryRequest.newBuilder().setDirectory("/").setName("a").build());
                 to.delete(DeleteEntryRequest.newBuilder().setDirectory("/etc").setName("later").build());
                 assertThatThrownBy(() -> save(backup, next, to)).hasMessageContaining("the filer has no files with data");
@@ -108,7 +108,11 @@ class InterruptedRestoreTest {
         assertThat(saved.report().isComplete()).as(saved.problems().toString()).isTrue();
     }
 
-    /** @return false if it died at the call of that number; 0 for none */
+    /**
+     * Runs a restore that crashes at the given call (0 for none).
+     *
+     * @return false if it crashed
+     */
     private static boolean restoreUntilCall(int number, BackupDirectory backup, InProcessCluster cluster, FilerClient filer)
             throws IOException {
         try (FaultyCalls calls = new FaultyCalls(cluster, number, Death.CLIENT_DURING)) {

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A volume server restarts without one of its disks: an empty directory lies where the disk was mounted. */
+/** Tests a volume server that restarts without one of its disks, leaving an empty directory at the mount point. */
 @ExtendWith(TestDirectories.class)
 class MissingDiskTest {
     @Test
@@ -52,12 +52,13 @@ class MissingDiskTest {
                 Await.until("the file can be read again", Await.LONGEST, () -> isReadable(filer, content.length));
                 Await.until("nothing is missing", Await.LONGEST, () -> !cluster.shell("cluster.check").out().contains("has been missing"));
 
-                // This time the disk is lost for good.
+                // This time the disk is lost permanently.
                 server.stop();
                 Files.move(server.data(), elsewhere);
                 Files.createDirectory(server.data());
                 server.start();
-                // Before, what was missing the first time may still be recorded, and would be given up instead.
+                // Wait first: otherwise the volumes from the first outage may still be recorded and would be forgotten
+                // instead.
                 Await.until("the check reports the missing volumes again", Await.LONGEST, () -> cluster.shell("cluster.check").out()
                         .contains("volume server " + server.address() + " has been missing volume"));
                 Await.until("the missing volumes are forgotten", Await.LONGEST, () -> cluster.shell("cluster.forget -missing -node=" + server.address())
@@ -69,7 +70,7 @@ class MissingDiskTest {
         }
     }
 
-    /** Its files were refused, and the master went on sending some there. */
+    /** Regression test: the full server rejected writes, but the master kept assigning files to it. */
     private static void aFullDiskGetsNoMore(InProcessCluster cluster, FilerClient filer, QuotaDisk disk, Path full) throws Exception {
         cluster.startServer("other", "rack");
         disk.full = full;
@@ -82,7 +83,7 @@ class MissingDiskTest {
         });
     }
 
-    /** One directory can have no space left, though the free space of the disk does not say so, as with quotas. */
+    /** A disk on which one directory is out of space even though free space is reported, as with quotas. */
     private static final class QuotaDisk extends ForwardingDisk {
         private final AtomicInteger refused = new AtomicInteger();
         private volatile Path full = Path.of("none");

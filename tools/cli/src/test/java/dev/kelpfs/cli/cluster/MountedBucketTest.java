@@ -33,7 +33,9 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What is only in a mounted bucket, or only here, is never deleted there, whatever becomes of the names. */
+/**
+ * Tests that content stored only in a mounted bucket, or only locally, is never lost, whatever happens to its entries.
+ */
 @ExtendWith(TestDirectories.class)
 class MountedBucketTest {
     private static final Duration APART = Duration.ofHours(1);
@@ -82,7 +84,7 @@ class MountedBucketTest {
         }
     }
 
-    /** While nobody writes back. */
+    /** Changes both sides while write-back is not running. */
     private static void bothSidesChange(FilerClient filer, UnsteadyStorage storage) throws Exception {
         store(filer, "/near/ours", "changed here later");
         storage.store("ours", bytes("replaced there earlier"), Instant.now().minus(APART));
@@ -90,7 +92,7 @@ class MountedBucketTest {
         storage.store("theirs", bytes("replaced there later"), Instant.now().plus(APART));
     }
 
-    /** While nobody writes back. */
+    /** Tests one-off updates of the bucket while write-back is not running. */
     private static void theBucketIsUpdatedOnce(InProcessCluster cluster, FilerClient filer, UnsteadyStorage storage) throws Exception {
         storage.store("unread", bytes("unread"));
         done(cluster, "remote.meta.sync -dir=/near; fs.mv /near/unread /album");
@@ -131,7 +133,7 @@ class MountedBucketTest {
         assertThat(filer.list("/near", "", "", 10)).extracting(Entry::getName).containsExactly("vanishes");
     }
 
-    /** It had objects such as {@code doc.versions/v_1}, which nobody asks for. */
+    /** Regression test: internal objects such as {@code doc.versions/v_1} were written to the remote bucket. */
     private static void theStorageHasTheLatestVersions(InProcessCluster cluster, FilerClient filer, UnsteadyStorage storage)
             throws Exception {
         done(cluster, "remote.mount -dir=/buckets/kept -remote=c/b -metadataStrategy=lazy");
@@ -141,7 +143,7 @@ class MountedBucketTest {
             Await.until("the object is uploaded, " + writing, Await.LONGEST, () -> storage.has("doc", bytes("first")));
             version(filer, 2, "second");
             Await.until("the object is replaced", Await.LONGEST, () -> storage.has("doc", bytes("second")));
-            // Deleted for good: the storage kept it, and refused all later versions.
+            // Permanently delete a version. Regression: the remote kept it and rejected all later versions.
             filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/buckets/kept/doc.versions").setName("v_2").build());
             nameLatest(filer, 1);
             Await.until("the previous version is restored", Await.LONGEST, () -> storage.has("doc", bytes("first")));
@@ -151,7 +153,11 @@ class MountedBucketTest {
         }
     }
 
-    /** Adds a version as S3 gateways do. @param content empty for a delete marker */
+    /**
+     * Adds a version the way an S3 gateway does.
+     *
+     * @param content empty for a delete marker
+     */
     private static void version(FilerClient filer, int number, String content) throws IOException {
         filer.data().store("/buckets/kept/doc.versions/v_" + number, new ByteArrayInputStream(bytes(content)), Entry.newBuilder()
                 .putExtended("Seaweed-X-Amz-Delete-Marker", ByteString.copyFromUtf8("" + content.isEmpty())).build());
@@ -178,7 +184,7 @@ class MountedBucketTest {
         assertThat(filer.find("/some")).isEmpty();
     }
 
-    /** As mounts do: both names share one state. */
+    /** Creates a hard link the way a mount does: both entries share the same state. */
     private static void link(FilerClient filer, String name, String to) throws IOException {
         Entry file = filer.find("/near/" + name).orElseThrow().toBuilder()
                 .setHardLinkId(ByteString.copyFromUtf8("link of " + name)).setHardLinkCounter(2).build();

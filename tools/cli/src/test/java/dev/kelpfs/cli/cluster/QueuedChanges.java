@@ -10,7 +10,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A message queue that notes which files were there when a group of changes was confirmed. */
+/** A fake message queue that records which files existed when each batch of changes was acknowledged. */
 final class QueuedChanges implements ChangeQueue {
     private final BlockingQueue<List<Change>> groups = new LinkedBlockingQueue<>();
     private final BlockingQueue<List<Boolean>> confirmed = new LinkedBlockingQueue<>();
@@ -24,7 +24,7 @@ final class QueuedChanges implements ChangeQueue {
         groups.add(group);
     }
 
-    /** Whether each of the files was there when the next group was confirmed. */
+    /** Waits for the next acknowledgement and returns whether each file existed at that time. */
     List<Boolean> awaitConfirmed() throws InterruptedException {
         List<Boolean> present = confirmed.poll(2, TimeUnit.MINUTES);
         if (present == null) throw new AssertionError("no changes were acknowledged");

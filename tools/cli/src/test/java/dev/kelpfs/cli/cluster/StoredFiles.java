@@ -28,14 +28,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Test files in one volume of a cluster, with their expected content. */
+/** Test files in a single volume of a cluster, with their expected content. */
 final class StoredFiles {
     private static final Pattern ASSIGNED = Pattern.compile("\"fid\":\"([^\"]+)\",\"url\":\"([^\"]+)\"");
 
     private final InProcessCluster cluster;
     private final String prefix;
     private final HttpClient http = HttpClient.newHttpClient();
-    /** Content of the existing files by file id; deleted ones are in the other map. */
+    /** Content of the live files, by file id. Deleted files move to {@code deleted}. */
     private final Map<String, byte[]> live = new TreeMap<>();
     private final Map<String, byte[]> deleted = new TreeMap<>();
 
@@ -44,7 +44,11 @@ final class StoredFiles {
         this.prefix = collection.isEmpty() ? "" : collection + "_";
     }
 
-    /** @param replication three digits */
+    /**
+     * Stores {@code count} files in one volume.
+     *
+     * @param replication three-digit replication setting
+     */
     static StoredFiles store(InProcessCluster cluster, int count, String replication, String collection) throws Exception {
         StoredFiles files = new StoredFiles(cluster, collection);
         String question = cluster.master() + "/dir/assign?writableVolumeCount=1&count=" + count + "&replication=" + replication
@@ -59,19 +63,27 @@ final class StoredFiles {
         return files;
     }
 
-    /** Stores one more file at a server. @param how the query, as {@code ?type=replicate} to have it on this server only */
+    /**
+     * Stores a file through the given server.
+     *
+     * @param idAndQuery file id with an optional query, such as {@code ?type=replicate} to write to this server only
+     */
     void post(String server, String idAndQuery, byte[] content) throws Exception {
         HttpResponse<byte[]> answer = send("POST", server + "/" + idAndQuery, content);
         assertThat(answer.statusCode()).as(idAndQuery + ": " + new String(answer.body(), StandardCharsets.UTF_8)).isEqualTo(201);
         live.put(idAndQuery.replaceFirst("\\?.*", ""), content);
     }
 
-    /** Id of their volume. */
+    /** Returns the id of the volume that holds the files. */
     String volume() {
         return live.keySet().iterator().next().split(",")[0];
     }
 
-    /** An id that no file of the volume has yet. @param number above those that were stored in the beginning */
+    /**
+     * Returns an unused file id in the volume.
+     *
+     * @param number must be above those of the initially stored files
+     */
     String freshId(int number) {
         return first().replaceFirst("_.*", "") + "_" + number;
     }
@@ -84,7 +96,7 @@ final class StoredFiles {
         return live;
     }
 
-    /** Ids of the deleted files. */
+    /** Returns the ids of the deleted files. */
     Set<String> deleted() {
         return deleted.keySet();
     }
@@ -99,7 +111,7 @@ final class StoredFiles {
                 .method(method, BodyPublishers.ofByteArray(body)).build(), BodyHandlers.ofByteArray());
     }
 
-    /** Asserts that every server returns every stored file, and no deleted one. */
+    /** Asserts that every server returns every live file and no deleted file. */
     void assertAsStored(String when) throws Exception {
         for (InProcessCluster.Node server : cluster.servers()) {
             for (Map.Entry<String, byte[]> file : live.entrySet()) {
@@ -116,8 +128,8 @@ final class StoredFiles {
     }
 
     /**
-     * Asserts the same by one server for each file. The cluster may need some time after a death until a file is readable; it must never
-     * say that a stored one does not exist, or return a deleted one.
+     * Like {@link #assertAsStored}, but checks each file on one server only and waits for it. After a crash a file may
+     * be temporarily unreadable, but the cluster must never report a live file as missing or return a deleted one.
      */
     void awaitAsStored(String when) throws Exception {
         int next = 0;
@@ -150,7 +162,7 @@ final class StoredFiles {
         stub.vacuumVolumeCommit(VacuumVolumeCommitRequest.newBuilder().setVolumeId(volume).build());
     }
 
-    /** Files of the volume on the disks of all servers whose suffix matches the pattern. */
+    /** Returns the volume's files whose suffix matches the pattern, across all servers. */
     List<Path> onDisk(String suffix) throws IOException {
         List<Path> found = new ArrayList<>();
         for (InProcessCluster.Node server : cluster.servers()) found.addAll(onDisk(server, suffix));

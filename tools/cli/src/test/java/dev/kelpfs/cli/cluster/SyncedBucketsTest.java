@@ -44,7 +44,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What {@code filer.sync} has copied can be read at the S3 gateway of the other cluster, or is named as missing there. */
+/**
+ * Tests that everything {@code filer.sync} copies is readable through the other cluster's S3 gateway, or is reported as
+ * failed.
+ */
 @ExtendWith(TestDirectories.class)
 class SyncedBucketsTest {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -52,7 +55,11 @@ class SyncedBucketsTest {
 
     /** A cluster with its S3 gateway. */
     private record Site(InProcessCluster cluster, FilerClient filer, S3Server gateway) implements AutoCloseable {
-        /** @param keys names the key management service of the gateway */
+        /**
+         * Starts a site.
+         *
+         * @param keys the gateway's KMS settings
+         */
         static Site start(TestDirectory directory, Map<String, String> keys) throws Exception {
             InProcessCluster cluster = new InProcessCluster(directory);
             cluster.startServer("data", "r1");
@@ -112,7 +119,7 @@ class SyncedBucketsTest {
                 Ticker.system(), new SplittableRandom(1));
     }
 
-    /** Only the contents of the bucket are followed: the other cluster has no such bucket, or one that keeps no versions. */
+    /** Only the bucket's contents are synced; on the other cluster, the bucket is either missing or unversioned. */
     @Test
     void objectsWithVersionsAreThere() throws Exception {
         for (String bucket : List.of("/missing", "/plain")) {
@@ -137,7 +144,7 @@ class SyncedBucketsTest {
         }
     }
 
-    /** Load balancers went on sending requests, which hung. */
+    /** Regression test: load balancers kept sending requests, which hung. */
     @Test
     void aGatewayIsReadyOnlyWithTheDataOfItsCluster() throws Exception {
         b.done("PUT", "/served", "");
@@ -151,7 +158,7 @@ class SyncedBucketsTest {
                 && b.send("GET", "/served/x", "").body().equals("there"));
     }
 
-    /** Also after a restart: the process must not copy anything before it knows that people want it to wait. */
+    /** This also covers restarts: the process must not copy anything until it has checked whether it is paused. */
     @Test
     void aPauseHoldsFromTheFirstChangeOn() throws Exception {
         a.done("PUT", "/held", "");
@@ -169,7 +176,7 @@ class SyncedBucketsTest {
         }
     }
 
-    /** Each cluster has a key of its own, and one file for it. */
+    /** Each cluster has its own key, stored under the same path. */
     @Test
     void encryptedObjectsOfBothSidesCanBeRead() throws Exception {
         String[] encrypted = {"x-amz-server-side-encryption", "AES256"};
@@ -202,7 +209,7 @@ class SyncedBucketsTest {
         }
     }
 
-    /** The content stays as it is, and so does its time. */
+    /** Rewrapping changes neither the content nor the modification time. */
     @Test
     void aKeyThatWasRewrappedReachesTheOtherSide() throws Exception {
         service.rotate("aging");

@@ -26,8 +26,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A bucket {@code b} that speaks as much of the protocol of Amazon S3 as a mount needs. It answers the first request for each part of an
- * object with 503, and breaks the connection in the middle of the second, unless it is told to be steady.
+ * A fake S3 service with a single bucket {@code b}, supporting just enough of the protocol for a mount. Until
+ * {@link #disableFaults} is called, it fails the first request for each part of an object with 503 and drops the
+ * connection midway through the second.
  */
 final class UnsteadyStorage implements AutoCloseable {
     private static final Pattern PREFIX = Pattern.compile("(?:^|&)prefix=([^&]*)");
@@ -41,7 +42,7 @@ final class UnsteadyStorage implements AutoCloseable {
             "<Contents><Key>%s</Key><ETag>\"%s\"</ETag><Size>%d</Size><LastModified>%s</LastModified></Contents>";
 
     private record Stored(byte[] content, Instant time) {
-        /** As long as that of most storages, but no hash in hex: they may give any. */
+        /** Returns an ETag of the usual length that is not a hex hash, since a service may return any value. */
         String etag() {
             return "v" + HexFormat.of().formatHex(Md5.of(content)).substring(1);
         }
@@ -64,22 +65,26 @@ final class UnsteadyStorage implements AutoCloseable {
         server.start();
     }
 
-    /** Stores an object without a request. */
+    /** Stores an object directly, without a request. */
     void store(String key, byte[] content) {
         store(key, content, Instant.now());
     }
 
-    /** The same. @param time at which it was stored, as it says */
+    /**
+     * Stores an object directly, with a given timestamp.
+     *
+     * @param time the reported last-modified time
+     */
     void store(String key, byte[] content, Instant time) {
         objects.put(key, new Stored(content, time.truncatedTo(ChronoUnit.SECONDS)));
     }
 
-    /** Deletes an object without a request. */
+    /** Deletes an object directly, without a request. */
     void delete(String key) {
         objects.remove(key);
     }
 
-    /** From now on it does what it is asked for. */
+    /** Stops injecting faults. */
     void beSteady() {
         isSteady = true;
     }
@@ -92,17 +97,17 @@ final class UnsteadyStorage implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /** Sends what does not belong to the beginning of an object; until then it waits. */
+    /** Unblocks reads beyond the start of an object, which wait until this is called. */
     void goOn() {
         goesOn.countDown();
     }
 
-    /** From now on an object is in lists, but nobody may read it. */
+    /** Denies reads of an object, while still including it in listings. */
     void forbid(String key) {
         forbidden.add(key);
     }
 
-    /** How often the content of objects was asked for. */
+    /** Returns the number of requests for object content. */
     int reads() {
         return reads.get();
     }
@@ -145,7 +150,7 @@ final class UnsteadyStorage implements AutoCloseable {
         exchange.getResponseBody().write(page);
     }
 
-    /** @return how often this was asked before */
+    /** Records a request and returns how many times it was made before. */
     private int before(String what) {
         int before = requests.merge(what, 1, Integer::sum) - 1;
         return isSteady ? Integer.MAX_VALUE : before;
@@ -165,7 +170,7 @@ final class UnsteadyStorage implements AutoCloseable {
         }
         byte[] content = exchange.getRequestBody().readAllBytes();
         int before = before("PUT " + key);
-        // Without an answer, the client does not know whether the object is stored.
+        // Send no response, so the client cannot tell whether the object was stored.
         if (before == 1) return;
         if (before > 1) store(key, content);
         exchange.getResponseHeaders().set("ETag", "\"" + new Stored(content, Instant.EPOCH).etag() + "\"");

@@ -24,10 +24,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A mounted bucket whose storage answers 503, breaks connections and stops for a while. */
+/** Tests a mounted bucket whose remote storage returns 503, drops connections and stalls. */
 @ExtendWith(TestDirectories.class)
 class UnsteadyStorageTest {
-    /** More than two pieces, as the filer fetches them. */
+    /** Larger than two of the pieces that the filer fetches. */
     private static final int BYTES = 9 << 20;
     private static final int BEGINNING = 1 << 20;
 
@@ -40,7 +40,7 @@ class UnsteadyStorageTest {
                 done(cluster, "remote.configure -name=c -s3.endpoint=" + storage.endpoint() + "; remote.mount -dir=/near -remote=c/b");
                 try (InputStream in = get(cluster)) {
                     byte[] beginning = in.readNBytes(BEGINNING);
-                    // It comes before the rest is there.
+                    // The start of the file arrives before the rest has been fetched.
                     storage.goOn();
                     assertThat(beginning).isEqualTo(Arrays.copyOf(content, BEGINNING));
                     assertThat(in.readAllBytes()).isEqualTo(Arrays.copyOfRange(content, BEGINNING, BYTES));

@@ -37,7 +37,7 @@ class CompletionTest {
         return output;
     }
 
-    /** The completions that a real bash offers for the last word of a line. */
+    /** Returns the completions that a real bash offers for the last word of a line. */
     private static List<String> completed(Path script, String... words) throws Exception {
         String line = "COMP_WORDS=('" + String.join("' '", words) + "'); COMP_CWORD=" + (words.length - 1);
         return shell("bash", "-c", "source " + script + "; " + line + "; _weed; printf '%s\\n' \"${COMPREPLY[@]}\"").lines().toList();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code weed upload} in a cluster whose volume 3 refuses all writes, as after the loss of a disk. */
+/** Tests {@code weed upload} in a cluster whose volume 3 rejects all writes, as it would after a disk failure. */
 class UploadElsewhereTest {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final RpcRuntime runtime = RpcRuntime.start(1, threads);
@@ -100,7 +100,7 @@ class UploadElsewhereTest {
         exchange.close();
     }
 
-    /** Gives ids of volume 3 once, then of volume 4. */
+    /** Assigns an id in volume 3 once, and in volume 4 after that. */
     private final class Master extends SeaweedGrpc.SeaweedImplBase {
         @Override
         public void getMasterConfiguration(

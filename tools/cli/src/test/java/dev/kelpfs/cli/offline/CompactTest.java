@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code weed compact} on a volume that SeaweedFS wrote. */
+/** Tests {@code weed compact} on a volume written by SeaweedFS. */
 class CompactTest {
     private static final int INSIDE_A_RECORD = 143_552 + 20 + 3;
 
@@ -43,7 +43,7 @@ class CompactTest {
         assertThat(world.out()).contains("46 files copied", "plain_12.cpd", "until you run with -commit");
         assertThat(world.err()).isEmpty();
 
-        // Another run starts anew.
+        // A second run starts from scratch.
         assertThat(compact("-method=index", "-preallocateMB=1")).isEqualTo(ExitCode.OK);
         assertThat(VolumesOnDisk.bytes(world.disk, "plain_12.cpd")).isEqualTo(compacted);
     }
@@ -84,7 +84,7 @@ class CompactTest {
 
     @Test
     void aVolumeThatACheckFoundDamagedIsCompactedWhenDroppingIsAllowed() throws IOException {
-        // Damages the key in a record header that the index refers to: only this record is lost.
+        // Corrupt the key in the header of an indexed record, so that only this record is lost.
         VolumesOnDisk.damage(world.disk, "plain_12.dat", 143_552 + 11);
         assertThat(compact("-commit")).isEqualTo(ExitCode.FAILED);
         assertThat(world.err()).contains("weed fix", "-dropUnreadable");
@@ -102,7 +102,7 @@ class CompactTest {
         JsonNode dropped = new JsonMapper().readTree(world.out()).get("dropped");
         assertThat(dropped).isNotEmpty().allSatisfy(record -> assertThat(record.asString()).contains("plain_12.dat at "));
         Map<String, ByteBuffer> after = VolumesOnDisk.contents(world.disk, "plain_12", "plain");
-        // A deletion whose tombstone is missing is reported too; the key stays deleted, as the index says.
+        // A deletion with a missing tombstone is also reported; the key stays deleted, as recorded in the index.
         long files = dropped.valueStream().filter(record -> !record.asString().contains("a deletion of key")).count();
         assertThat(after).hasSize(before.size() - (int) files);
         assertThat(before).containsAllEntriesOf(after);

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code weed export} on volumes that SeaweedFS wrote. */
+/** Tests {@code weed export} on volumes written by SeaweedFS. */
 class ExportTest {
     private static final JsonMapper JSON = new JsonMapper();
 

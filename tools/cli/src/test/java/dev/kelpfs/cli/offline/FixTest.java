@@ -17,9 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code weed fix} on volumes that SeaweedFS wrote. */
+/** Tests {@code weed fix} on volumes written by SeaweedFS. */
 class FixTest {
-    /** A record of the volume {@code plain} in the middle of the file: header, data length, then its data. */
+    /** Offset inside the data of a record in the middle of volume {@code plain}, past the header and data length. */
     private static final int INSIDE_A_RECORD = 143_552 + 20 + 3;
 
     private final FakeWorld world = new FakeWorld();
@@ -35,7 +35,7 @@ class FixTest {
         assertThat(world.run("fix", "/data/" + base + ".dat")).isEqualTo(ExitCode.OK);
 
         Map<String, ByteBuffer> after = VolumesOnDisk.contents(world.disk, base, answers);
-        // Without the old index, a record without content cannot be distinguished from a deletion, which is reported.
+        // Without the old index, an empty record is indistinguishable from a deletion; the tool reports this.
         before.values().removeIf(content -> !content.hasRemaining());
         assertThat(after).isEqualTo(before);
         assertThat(world.out()).startsWith(base + ": rebuilt index with ");
@@ -119,7 +119,7 @@ class FixTest {
     void aDirectoryInUseIsLeftAloneAndThatIsSaidAtOnce() throws IOException {
         VolumesOnDisk.load(world, "plain", "plain_12");
         byte[] before = VolumesOnDisk.bytes(world.disk, "plain_12.dat");
-        world.ticker = () -> 0; // the clock stands still, so timed waits never end
+        world.ticker = () -> 0; // The clock is frozen, so a timed wait would never expire.
         try (DiskLock server = world.disk.lock(VolumesOnDisk.DATA.resolve(DirectoryLock.FILE_NAME), "process 4711")) {
             assertThat(server).isNotNull();
             assertThat(world.run("fix", "/data")).isEqualTo(ExitCode.FAILED);

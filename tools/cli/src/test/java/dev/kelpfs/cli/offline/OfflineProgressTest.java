@@ -12,11 +12,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A terminal shows the progress of a tool; a pipe gets only the output. */
+/** Tests the progress output of the offline tools on a terminal and in a pipe. */
 class OfflineProgressTest {
     private static final String START_OF_EMPTY_LINE = "\r\u001b[K";
 
-    /** Runs a tool with a clock that advances a second with every reading. */
+    /** Runs a tool with a clock that advances by one second on every read. */
     private static FakeWorld run(boolean onTerminal, String commandLine) throws IOException {
         FakeWorld world = new FakeWorld();
         VolumesOnDisk.load(world, "plain", "plain_12");
@@ -55,7 +55,9 @@ class OfflineProgressTest {
         assertThat(run(true, commandLine).err()).isEmpty();
     }
 
-    /** The volume has a list of chunks, which an export names. A terminal is also told not to wrap the line. */
+    /**
+     * Strips the export's messages about the volume's chunk manifest, and the escape codes that toggle line wrapping.
+     */
     private static String withoutMessages(String shown) {
         return shown.replaceAll("\u001b\\[\\?7[lh]", "").replaceAll("weed export: [^\n]*\n", "");
     }

@@ -40,7 +40,7 @@ class TarWriterTest {
         }
     }
 
-    /** Also of no, one and two whole blocks. */
+    /** Returns test content; the sizes include exactly zero, one and two blocks. */
     private static byte[] content(int i) {
         return new byte[i < 3 ? 512 * i : 1000 * i + 1];
     }

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Volumes of SeaweedFS on the disk of a {@link FakeWorld}, and their content as a server reads it. */
+/** Loads SeaweedFS volume fixtures onto the disk of a {@link FakeWorld} and reads them as a server would. */
 final class VolumesOnDisk {
     static final Path DATA = Path.of("/data");
     static final JsonNode EXPECTED = new JsonMapper().readTree(resource("expected.json"));
@@ -45,7 +45,7 @@ final class VolumesOnDisk {
         return VolumeOpener.open(context, files(base)).orElseThrow();
     }
 
-    /** Content by file id, of those of SeaweedFS's files that a server finds and can read. */
+    /** Returns the content of every fixture file that a server can find and read, by file id. */
     static Map<String, ByteBuffer> contents(Disk disk, String base, String answers) throws IOException {
         Map<String, ByteBuffer> contents = new TreeMap<>();
         Volume volume = open(disk, base);

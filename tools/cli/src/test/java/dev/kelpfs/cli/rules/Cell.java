@@ -3,7 +3,10 @@ package dev.kelpfs.cli.rules;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A field of the table: an operation that a program does by one door where a rule holds. It has a directory of its own. */
+/**
+ * One cell of the test matrix: an operation performed through one protocol under one rule. Each cell has its own
+ * directory.
+ */
 record Cell(Rule rule, Door door, Operation operation) {
     static final String RULED = "a/in/";
 
@@ -13,7 +16,7 @@ record Cell(Rule rule, Door door, Operation operation) {
         return rule.bucket() + "/" + rule + "/" + door.name() + "/" + operation + "/";
     }
 
-    /** The content of the files before the operation. */
+    /** Returns the file contents before the operation. */
     static Map<String, String> filesBefore() {
         Map<String, String> files = new TreeMap<>();
         for (String file : FILES) files.put(file, "the content of " + file);
@@ -24,7 +27,10 @@ record Cell(Rule rule, Door door, Operation operation) {
         return !rule.refuses(operation);
     }
 
-    /** Whether both are right: some doors replace a file in place or change its attributes with a move, others make a new one. */
+    /**
+     * Returns whether both outcomes are valid: some protocols overwrite a file in place or change its attributes on a
+     * move, while others create a new file.
+     */
     boolean mayBeRefused() {
         return rule == Rule.OTHER_NAME && (operation == Operation.REPLACE || operation == Operation.MOVE_OUT);
     }

@@ -16,7 +16,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** The client library, which calls the filer over gRPC as the shell, {@code filer.copy}, Hadoop and Spark do. */
+/**
+ * Adapter for the client library, which calls the filer over gRPC as the shell, {@code filer.copy}, Hadoop and Spark
+ * do.
+ */
 record ClientDoor(FilerClient filer, InProcessCluster cluster, Path backup) implements Door {
     private static final byte[] CONTENT = Operation.CONTENT.getBytes(StandardCharsets.UTF_8);
 
@@ -54,7 +57,7 @@ record ClientDoor(FilerClient filer, InProcessCluster cluster, Path backup) impl
         }
     }
 
-    /** The shell brings the names back. */
+    /** Restores the file's metadata with the shell. */
     private void restore(String path) throws Exception {
         int slash = path.lastIndexOf('/');
         Entry file = Entry.newBuilder().setName(path.substring(slash + 1))

@@ -10,7 +10,7 @@ import java.util.Base64;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** WebDAV. */
+/** Adapter for WebDAV. */
 final class DavDoor implements Door {
     private final HttpClient http = HttpClient.newHttpClient();
     private final String server;

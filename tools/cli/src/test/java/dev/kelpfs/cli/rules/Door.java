@@ -4,22 +4,23 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Set;
 
-/** A way by which programs reach files. */
+/** A protocol or API through which clients access files. */
 interface Door extends Closeable {
     String name();
 
-    /** Whether it knows users, so that policies hold. */
+    /** Returns whether the protocol authenticates users, so that policies apply. */
     default boolean hasUsers() {
         return false;
     }
 
-    /** What programs cannot do by this door. Everything else has a cell for every rule. */
+    /** Returns the operations that this protocol does not support. Every other operation has a cell for each rule. */
     Set<Operation> lacks();
 
     /**
-     * Does an operation with absolute paths.
+     * Performs an operation on absolute paths.
      *
-     * @throws RefusedException if a rule may be the reason why it was not done; everything else is a fault
+     * @throws RejectedException if a rule may have caused the operation to be rejected; any other exception is a test
+     *     failure
      */
     void run(Operation operation, String from, String to) throws Exception;
 

@@ -14,7 +14,7 @@ import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Options.Rename;
 import org.apache.hadoop.fs.Path;
 
-/** Programs on the file system of Hadoop. */
+/** Adapter for the Hadoop file system. */
 final class HadoopDoor implements Door {
     private static final String RULES = "(?s).*(read only|name too long|not permitted).*";
 
@@ -53,7 +53,7 @@ final class HadoopDoor implements Door {
                         throw new IllegalArgumentException(name() + " does not support " + operation);
             }
         } catch (IOException refused) {
-            // Hadoop has no exception for rules.
+            // Hadoop has no dedicated exception for rule violations.
             if (!refused.getMessage().matches(RULES)) throw refused;
             throw new RefusedException(refused.getMessage());
         }

@@ -11,9 +11,9 @@ import java.net.http.HttpResponse;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The filer's HTTP interface. */
+/** Adapter for the filer's HTTP API. */
 final class HttpDoor implements Door {
-    /** Clients of SeaweedFS know it. */
+    /** Status code that SeaweedFS clients expect for a read-only path. */
     private static final int READ_ONLY = 507;
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -72,7 +72,7 @@ final class HttpDoor implements Door {
         require(http.send(request(target).method(method, BodyPublishers.ofString(body)).build(), BodyHandlers.ofString()));
     }
 
-    /** Tells refusals from failures. */
+    /** Checks a response, distinguishing rejections from server failures. */
     static void require(HttpResponse<String> answer) throws IOException, RefusedException {
         String told = answer.statusCode() + " " + answer.body();
         if (answer.statusCode() >= 500 && answer.statusCode() != READ_ONLY) throw new IOException(told);

@@ -23,7 +23,7 @@ import java.util.EnumSet;
 import java.util.Random;
 import java.util.Set;
 
-/** Programs that know only files, in a directory that the kernel mounts. */
+/** Adapter for plain file access through a FUSE mount. */
 final class MountDoor implements Door {
     private static final String FAILURE = "Input/output error";
 
@@ -60,7 +60,7 @@ final class MountDoor implements Door {
             switch (operation) {
                 case UPLOAD -> {
                     write(to, StandardOpenOption.CREATE_NEW);
-                    // So programs say that a file is complete.
+                    // Applications mark a file as complete by making it read-only.
                     Files.setPosixFilePermissions(local(to), PosixFilePermissions.fromString("r--r--r--"));
                 }
                 case REPLACE -> write(to, StandardOpenOption.TRUNCATE_EXISTING);

@@ -4,18 +4,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What programs do with files. The paths are those in the directory of a {@link Cell}: the rule holds for {@code a/in/}, and none for
- * {@code out/}. Both have a file {@code old} and a directory {@code dir} with another one in or below it.
+ * File operations under test. Paths are relative to the directory of a {@link Cell}: the rule applies to {@code a/in/},
+ * and no rule applies to {@code out/}. Both contain a file {@code old} and a directory {@code dir} with another file
+ * somewhere under it.
  */
 enum Operation {
     UPLOAD("", "a/in/new"),
     REPLACE("", "a/in/old"),
-    /** An upload in several requests. */
+    /** A multi-request upload. */
     PARTS("", "a/in/new"),
-    /** The names of a file are loaded from a backup, while its data is there. */
+    /** Loads a file's metadata from a backup while its data still exists. */
     RESTORE("", "a/in/new"),
     APPEND("", "a/in/old"),
-    /** Writes over a part, from the second byte on. */
+    /** Overwrites part of a file, starting at the second byte. */
     EDIT("", "a/in/old"),
     COPY_IN("out/old", "a/in/new"),
     COPY_OVER("out/old", "a/in/old"),
@@ -26,16 +27,19 @@ enum Operation {
     MOVE_OUT("a/in/old", "out/new"),
     MOVE_DIRECTORY_IN("out/dir", "a/in/new"),
     MOVE_DIRECTORY_OUT("a/in/dir", "out/new"),
-    /** The policy denies what is in {@code a/in} at any place: not the new path of the directory, but that of its file. */
+    /**
+     * The policy denies {@code a/in} at any depth, which matches the new path of the directory's file but not that of
+     * the directory itself.
+     */
     RENAME_DIRECTORY("out/dir", "out/a"),
-    /** The name of a directory above is changed, so that the rule does not hold for its files any more. */
+    /** Renames a parent directory, so that the rule no longer applies to its files. */
     MOVE_ABOVE("a", "b"),
     DELETE("a/in/old", ""),
-    /** One request for several files. */
+    /** Deletes through a multi-file request. */
     DELETE_BATCH("a/in/old", ""),
     DELETE_ABOVE("a", "");
 
-    /** What is written by operations without a source. */
+    /** Content written by operations that have no source. */
     static final String CONTENT = "written";
 
     final String from;
@@ -46,7 +50,7 @@ enum Operation {
         this.to = to;
     }
 
-    /** Whether it leaves the source where it is. */
+    /** Returns whether the operation leaves its source in place. */
     boolean copies() {
         return name().startsWith("COPY");
     }
@@ -55,12 +59,12 @@ enum Operation {
         return to.isEmpty();
     }
 
-    /** Whether data is stored that was not there before. */
+    /** Returns whether the operation stores new data. */
     boolean storesData() {
         return from.isEmpty() || copies();
     }
 
-    /** The content of all files afterwards. */
+    /** Returns the expected content of all files after the operation. */
     Map<String, String> apply(Map<String, String> before) {
         Map<String, String> after = new TreeMap<>(before);
         if (from.isEmpty()) {

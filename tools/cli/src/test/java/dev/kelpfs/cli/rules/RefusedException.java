@@ -1,6 +1,6 @@
 package dev.kelpfs.cli.rules;
 
-/** An operation was refused in the way of a door that means the caller, not a failure of the server. */
+/** Thrown when a protocol rejects an operation with a client error, as opposed to a server failure. */
 final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 

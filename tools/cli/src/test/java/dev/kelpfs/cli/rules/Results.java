@@ -19,7 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the rules give to files and their data. The volumes are looked at once, at the end. */
+/** Verifies the effects of the rules on files and their data. The volumes are inspected once, at the end. */
 final class Results {
     private static final int BOTH_IN_ONE_RACK = 1;
 
@@ -29,7 +29,7 @@ final class Results {
 
     private record Result(Cell cell, Map<String, Entry> before, Map<String, Entry> after) {}
 
-    /** The copies of a volume. */
+    /** The replicas of a volume. */
     private record Copies(List<String> racks, VolumeInformationMessage volume) {}
 
     Results(RuledCluster cluster, RuledFiles files) {
@@ -37,7 +37,7 @@ final class Results {
         this.cluster = cluster;
     }
 
-    /** Remembers the files before and after an operation that was done. */
+    /** Records the files before and after a successful operation. */
     void add(Cell cell, Map<String, Entry> before, Map<String, Entry> after) {
         results.add(new Result(cell, before, after));
     }
@@ -56,7 +56,7 @@ final class Results {
         return wrong;
     }
 
-    /** Data is deleted a moment after its file, in the same order. */
+    /** Waits for pending data deletions. Data is deleted shortly after its file, in the same order. */
     private void awaitDeletions() throws IOException, InterruptedException {
         EntryPath path = EntryPath.parse("/buckets/table/last");
         FileId last = id(files.store(path, "last", Entry.newBuilder()).getChunks(0));
@@ -95,7 +95,10 @@ final class Results {
         return true;
     }
 
-    /** Clients of the filer also read what was deleted a moment ago. */
+    /**
+     * Returns whether the data exists on a volume server. Bypasses the filer, whose clients can still read recently
+     * deleted data.
+     */
     private boolean isStored(FileId id) throws IOException {
         try (KelpClient client = KelpClient.connect(ClientOptions.of(cluster.servers().masterAddress()))) {
             return client.info(id).isPresent();

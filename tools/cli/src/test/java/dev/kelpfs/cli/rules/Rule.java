@@ -3,31 +3,31 @@ package dev.kelpfs.cli.rules;
 import java.util.List;
 import java.util.Set;
 
-/** What an operator can say about files, and which operations it refuses. */
+/** Rules that an operator can apply to files, and the operations that each one rejects. */
 enum Rule {
     READ_ONLY("\"readOnly\": true", "read_only"),
     WRITE_ONCE("\"worm\": true", "worm", "worm_grace_period_seconds", "worm_retention_time_seconds"),
     SHORT_NAMES("\"maxFileNameLength\": 2", "max_file_name_length"),
     TIME_TO_LIVE("\"ttl\": \"3d\"", "ttl"),
-    /** All of these are parts of one request to the master. */
+    /** Placement settings, all of which go into a single request to the master. */
     PLACE("\"replication\": \"001\", \"rack\": \"r2\"",
             "collection", "replication", "disk_type", "data_center", "rack", "data_node", "volume_growth_count"),
     SYNCED("\"fsync\": true", "fsync"),
     KEPT_DATA("\"disableChunkDeletion\": true", "disable_chunk_deletion"),
-    /** The file is write-once elsewhere, by a name that it had before the rule. */
+    /** The file has a hard link, created before the rule, under a write-once path. */
     OTHER_NAME(""),
-    /** A policy of the user that has a condition. */
+    /** A user policy with a condition. */
     POLICY(""),
-    /** The policy of the bucket, for everybody. */
+    /** A bucket policy that applies to all principals. */
     BUCKET_POLICY(""),
-    /** The bucket has no room left. */
+    /** The bucket has reached its quota. */
     QUOTA(""),
-    /** Files have a legal hold, as the S3 gateway stores it. */
+    /** Files have a legal hold, in the format that the S3 gateway stores. */
     OBJECT_LOCK("");
 
-    /** The rule as the file of rules has it; empty if it stands elsewhere. */
+    /** The rule as written in {@code filer.conf}; empty if it is configured elsewhere. */
     final String json;
-    /** The fields of {@code FilerConf.PathConf} that it stands for. */
+    /** The {@code FilerConf.PathConf} fields that this rule covers. */
     final Set<String> fields;
 
     Rule(String json, String... fields) {
@@ -43,13 +43,13 @@ enum Rule {
         };
     }
 
-    /** Whether it holds for who comes by this door. */
+    /** Returns whether the rule applies to clients of the given protocol. */
     boolean holdsAt(Door door) {
         return switch (this) {
             case POLICY, BUCKET_POLICY -> door.hasUsers();
-            // Filers do not look at it: docs/s3.md, Quotas and limits.
+            // Filers do not enforce quotas: docs/s3.md, Quotas and limits.
             case QUOTA -> door.name().startsWith("S3");
-            // Programs of S3 add versions and delete markers, and lose nothing. LockTest has what is refused.
+            // S3 clients only add versions and delete markers, so nothing is lost. LockTest covers what is rejected.
             case OBJECT_LOCK -> !door.name().startsWith("S3");
             default -> true;
         };

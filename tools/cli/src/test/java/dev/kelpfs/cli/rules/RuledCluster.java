@@ -24,7 +24,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 
-/** A cluster with all ways to reach its files. One user has a policy with a condition. */
+/** A cluster with an adapter for every protocol. One user has a policy with a condition. */
 final class RuledCluster implements AutoCloseable {
     static final String USER = "tester";
     static final String SECRET = "rain-at-noon";

@@ -29,16 +29,16 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The files of all cells, as the filer has them. */
+/** Creates and inspects the files of all cells directly in the filer. */
 final class RuledFiles {
     private static final EntryPath RULES = EntryPath.parse("/etc/seaweedfs/filer.conf");
-    /** Under these, the files of the cells could not be made. */
+    /** Rules that would prevent the cells' files from being created. */
     private static final Set<Rule> PROHIBITIONS = Set.of(Rule.READ_ONLY, Rule.SHORT_NAMES);
     private static final int WRITERS = 4;
     private static final String FIXED = "/buckets/table/fixed/";
-    /** The file of a cell that has another name there. */
+    /** The file in a cell that is hard-linked into the write-once directory. */
     private static final String LINKED = Cell.RULED + "old";
-    /** What ends the id of each hard link. */
+    /** Suffix of every hard link id. */
     private static final ByteString LINK_END = ByteString.copyFrom(new byte[] {1});
     private static final String POLICY = """
             {"Statement": {"Effect": "Deny", "Principal": "*", "Action": ["s3:PutObject", "s3:DeleteObject"],
@@ -50,7 +50,7 @@ final class RuledFiles {
         this.files = new LocalFileTree(cluster.servers().files());
     }
 
-    /** Makes the files of all cells. They get the state that the rules give them. */
+    /** Creates the files of all cells, in the state that the rules give them. */
     void prepare(List<Cell> cells) throws Exception {
         put(EntryPath.parse("/buckets/table"), bucket().putExtended("s3-bucket-policy", ByteString.copyFromUtf8(POLICY)).build());
         put(EntryPath.parse("/buckets/full"), bucket().build());
@@ -74,7 +74,7 @@ final class RuledFiles {
         put(EntryPath.parse("/buckets/full"), bucket().setQuota(1).build());
     }
 
-    /** The other name of a file, where a rule makes it write-once. */
+    /** Returns the path of the cell's hard link in the write-once directory. */
     private static EntryPath elsewhere(Cell cell) {
         return EntryPath.parse(FIXED + cell.door().name() + "/" + cell.operation());
     }
@@ -85,7 +85,7 @@ final class RuledFiles {
         put(elsewhere(cell), change(path, file -> file.setHardLinkId(id).setHardLinkCounter(2)));
     }
 
-    /** Whether the file has its content and its protection by its other name. */
+    /** Returns whether the file, accessed through its hard link, still has its content and write-once protection. */
     boolean isUnchangedElsewhere(Cell cell) throws IOException {
         Entry file = files.find(elsewhere(cell)).orElseThrow();
         return content(file).equals(Cell.filesBefore().get(LINKED)) && file.getWormEnforcedAtTsNs() > 0;
@@ -113,7 +113,6 @@ final class RuledFiles {
         store(EntryPath.parse(cell.directory() + file), content, entry);
     }
 
-    /** Stores a file. */
     Entry store(EntryPath path, String content, Entry.Builder attributes) throws IOException {
         byte[] bytes = content.getBytes(StandardCharsets.UTF_8);
         long now = Instant.now().getEpochSecond();
@@ -137,7 +136,11 @@ final class RuledFiles {
         });
     }
 
-    /** @param more rules as JSON */
+    /**
+     * Writes the path rules for the given cells.
+     *
+     * @param more additional rules as JSON
+     */
     private void setRules(List<Cell> cells, String... more) throws IOException {
         Stream<String> ofCells = cells.stream().filter(cell -> !cell.rule().json.isEmpty())
                 .map(cell -> "{\"locationPrefix\": \"" + cell.directory() + Cell.RULED + "\", " + cell.rule().json + "}");
@@ -153,7 +156,7 @@ final class RuledFiles {
         }
     }
 
-    /** The files of a cell by their paths in it. */
+    /** Returns a cell's files by relative path. */
     Map<String, Entry> in(Cell cell) throws IOException {
         Map<String, Entry> found = new TreeMap<>();
         list(EntryPath.parse(cell.directory().substring(0, cell.directory().length() - 1)), "", found);

@@ -19,11 +19,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every rule holds for every {@link Operation} by every {@link Door}. An operation that is refused changes nothing; of one that is
- * done, all took effect. A new rule, operation or door fails until it has its cells.
+ * Tests that every rule is enforced for every {@link Operation} through every {@link ProtocolAdapter}. A rejected
+ * operation must change nothing, and a successful one must take full effect. A new rule, operation or protocol fails
+ * the test until it is added to the matrix.
  */
 class RulesTest {
-    /** Those that are tried, such as {@code WRITE_ONCE .* HTTP}. */
+    /** Regex that selects the cells to run, such as {@code WRITE_ONCE .* HTTP}. */
     private static final String CELLS = System.getProperty("kelp.cells", ".*");
 
     @Test
@@ -57,7 +58,11 @@ class RulesTest {
         }
     }
 
-    /** @return what is wrong; empty if all is well */
+    /**
+     * Runs one cell.
+     *
+     * @return the violation, or an empty string if there is none
+     */
     private static String run(RuledFiles files, Cell cell, Results results) throws Exception {
         Operation operation = cell.operation();
         Map<String, Entry> old = cell.rule() == Rule.KEPT_DATA ? files.in(cell) : Map.of();

@@ -16,13 +16,14 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 
-/** The SDK of Amazon S3. */
+/** Adapter for the Amazon S3 SDK. */
 final class S3Door implements Door {
-    /** The requests that change files. Others change what is known of them. */
+    /** Operations that modify files, as opposed to only their attributes. */
     static final Set<S3Operation> OPERATIONS = EnumSet.of(
             S3Operation.PUT_OBJECT, S3Operation.CREATE_MULTIPART_UPLOAD, S3Operation.UPLOAD_PART, S3Operation.COMPLETE_MULTIPART_UPLOAD,
             S3Operation.COPY_OBJECT, S3Operation.RENAME_OBJECT, S3Operation.DELETE_OBJECT, S3Operation.DELETE_OBJECTS,
-            // They use the parts above: forms are uploads, copied parts are parts, and what is broken off has no file.
+            // Covered by the above: a form POST is an upload, a copied part is a part, and an aborted upload leaves no
+            // file.
             S3Operation.POST_OBJECT, S3Operation.UPLOAD_PART_COPY, S3Operation.ABORT_MULTIPART_UPLOAD);
     static final Set<S3Operation> OF_ATTRIBUTES = EnumSet.of(
             S3Operation.RESTORE_OBJECT, S3Operation.PUT_OBJECT_RETENTION, S3Operation.PUT_OBJECT_LEGAL_HOLD);

@@ -16,7 +16,7 @@ import org.apache.sshd.sftp.client.SftpClient;
 import org.apache.sshd.sftp.client.SftpClientFactory;
 import org.apache.sshd.sftp.common.SftpException;
 
-/** SFTP. */
+/** Adapter for SFTP. */
 final class SftpDoor implements Door {
     private final SshClient ssh = SshClient.setUpDefaultClient();
     private final ClientSession session;
@@ -65,7 +65,7 @@ final class SftpDoor implements Door {
                         throw new IllegalArgumentException(name() + " does not support " + operation);
             }
         } catch (SftpException refused) {
-            // Programs show it to their users.
+            // Clients show this message to their users.
             if (refused.getMessage().contains("General failure")) throw new AssertionError("rejected without a reason", refused);
             throw new RefusedException(refused.getStatus() + " " + refused.getMessage());
         }

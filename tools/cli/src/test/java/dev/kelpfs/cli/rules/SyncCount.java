@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts how often the data files of volumes are synced. */
+/** A disk that counts syncs of volume data files. */
 final class SyncCount extends ForwardingDisk {
     private final AtomicLong syncs = new AtomicLong();
 

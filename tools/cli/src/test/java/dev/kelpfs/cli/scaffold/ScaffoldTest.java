@@ -73,7 +73,7 @@ class ScaffoldTest {
                 .extracting(ProviderLogin::title).containsExactly("staff");
     }
 
-    /** Another store would seem to be empty. */
+    /** Falling back to another store would make the filer appear empty. */
     @Test
     void aDatabaseThatIsNotBuiltStopsTheStart() {
         for (String section : List.of("hbase", "tikv")) {
@@ -115,7 +115,7 @@ class ScaffoldTest {
         assertThat(world.run("scaffold", "-config=security", "-output=" + file)).isEqualTo(ExitCode.FAILED);
         assertThat(world.err()).contains("weed scaffold: " + file + ": file exists");
         assertThat(file).content().isEqualTo("mine");
-        // A dangling link is no directory, and none can be created in its place.
+        // A dangling symlink is not a directory, and no directory can be created in its place.
         Path link = Files.createSymbolicLink(directory.resolve("link"), directory.resolve("gone"));
         assertThat(world.run("scaffold", "-config=security", "-output=" + link)).isEqualTo(ExitCode.FAILED);
         assertThat(world.err()).contains("weed scaffold: " + link + ": ");

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** HUP applies new settings, and changes nothing if they are invalid. */
+/** Tests that SIGHUP applies new settings, and changes nothing if they are invalid. */
 class ConfigurationReloaderTest {
     private static final String FILE = "./security.toml";
 
@@ -40,7 +40,7 @@ class ConfigurationReloaderTest {
         return ServerConfiguration.read(invocation, List.of("volume"), roles);
     }
 
-    /** A server that records the white lists that it gets. */
+    /** Registers a fake server that records the white lists it receives. */
     private void add(ConfigurationReloader reload, String name) {
         reload.add(security -> applied.add(name + security.whiteList()), () -> reloaded.add(name));
     }
@@ -103,7 +103,7 @@ class ConfigurationReloaderTest {
         world.textFiles.put("v.crt", issued.certificate());
     }
 
-    /** The page had no section for filer and S3, which therefore served gRPC in plain text. */
+    /** Regression test: the page had no sections for the filer and S3, so they served plaintext gRPC. */
     @Test
     void theDocumentedFileEncryptsEveryPort() throws Exception {
         String page = Files.readString(Path.of("").toAbsolutePath().getParent().getParent().resolve("docs/security.md"));

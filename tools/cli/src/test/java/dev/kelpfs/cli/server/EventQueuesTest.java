@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class EventQueuesTest {
-    /** The paths of webhooks are secrets, which users of buckets and readers of logs must not see. */
+    /** Webhook paths are secrets, so they must not be exposed to bucket users or in logs. */
     @Test
     void targetsToWhichNothingCanBeSentAreRefused() {
         refused("link-local address", Map.of("kind", "webhook", "endpoint", "http://169.254.1.1/secret"),

@@ -25,7 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** The index kinds of SeaweedFS are accepted; all except {@code memory} cause a warning that the index in memory is used. */
+/**
+ * Tests that SeaweedFS index kinds are accepted, and that all but {@code memory} log a warning that the in-memory index
+ * is used.
+ */
 class IndexKindTest {
     private final FakeWorld world = new FakeWorld();
     private final Configuration configuration = Configuration.of(Map.of());

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(TestDirectories.class)
 class MaintenanceScriptsTest {
-    /** The command needs the lock, of which the script does not speak. */
+    /** The command requires the admin lock, which the script does not take explicitly. */
     @Test
     void theLeaderRunsThem(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = new InProcessCluster(directory)) {
@@ -35,7 +35,7 @@ class MaintenanceScriptsTest {
         }
     }
 
-    /** Minutes pass in milliseconds. */
+    /** Returns an environment in which minutes of sleep take milliseconds. */
     private static ServerEnvironment quick(ServerEnvironment usual) {
         Ticker ticker = new Ticker() {
             @Override

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * The template of docs/filer-stores.md, Another database: compiled from its one file, put into {@code plugins}, and chosen by
- * {@code filer.toml}.
+ * Tests the template from docs/filer-stores.md, Custom stores: compiles its single source file, installs it in
+ * {@code plugins}, and selects it in {@code filer.toml}.
  */
 class PluginStoreTest extends FilerStoreContract {
     private static final Path TEMPLATE = Path.of("").toAbsolutePath().getParent().getParent().resolve("files/filer-store/template");
@@ -78,7 +78,7 @@ class PluginStoreTest extends FilerStoreContract {
         return choice(directory.path(), "[plugin.jdbc]\nenabled = true\nurl = \"" + url + "\"\n").open();
     }
 
-    /** As {@code weed filer} does it. */
+    /** Selects the store the way {@code weed filer} does. */
     private static DatabaseChoice choice(Path place, String settings) throws IOException, ConfigurationException {
         Files.writeString(place.resolve("filer.toml"), settings);
         Configuration configuration =
@@ -88,7 +88,7 @@ class PluginStoreTest extends FilerStoreContract {
         return StoreLibraries.choice(FilerKeys.database(configuration).orElseThrow(), configuration, FILES);
     }
 
-    /** Its classes and their versions are its own affair. */
+    /** A plugin's classes and library versions are isolated from Kelp's. */
     @Test
     void seesOnlyWhatIsPublished() throws Exception {
         ClassLoader drivers = choice(directory.path(), "[plugin.jdbc]\nenabled = true\n").drivers();

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Every gRPC method of all servers refuses callers that are not known. */
+/** Tests that every gRPC method on every server denies unauthenticated callers. */
 @ExtendWith(TestDirectories.class)
 class RpcAccessTest {
     private static final SecuritySettings ELSEWHERE = SecuritySettings.OPEN.withWhiteList("10.1.2.3");
@@ -74,12 +74,12 @@ class RpcAccessTest {
         servers = cluster.members().stream().map(Member::server).toList();
     }
 
-    /** What a call with an empty message ends in. A refused one does nothing. */
+    /** Calls a method with an empty message and returns the status code. A denied call has no effect. */
     private static Code call(RpcChannels channels, Server server, String method, String... token) throws Exception {
         return call(channels, server, method, 0, token);
     }
 
-    /** The same with a message of zeros, which no server can read. */
+    /** Calls a method with a message of the given number of zero bytes, which no server can parse. */
     private static Code call(RpcChannels channels, Server server, String method, int bytes, String... token) throws Exception {
         Metadata headers = new Metadata();
         for (String each : token) headers.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + each);
@@ -111,7 +111,7 @@ class RpcAccessTest {
         }
     }
 
-    /** The full names of the methods that a server has, from itself. */
+    /** Returns the full names of a server's methods, obtained through server reflection. */
     private static List<String> methods(RpcChannels channels, Server server) throws Exception {
         List<String> methods = new ArrayList<>();
         for (var service : ask(channels, server, ServerReflectionRequest.newBuilder().setListServices("")).getListServicesResponse()
@@ -145,7 +145,7 @@ class RpcAccessTest {
 
                     @Override
                     public void onCompleted() {
-                        // The answer has come.
+                        // The response has already arrived.
                     }
                 });
         call.onNext(request.build());
@@ -219,7 +219,7 @@ class RpcAccessTest {
         guard(new SecuritySettings(TokenSettings.of("write", "read"), TokenSettings.of("write", "read"), List.of("10.1.2.3")));
         for (int i = 0; i < kinds.size(); i++) {
             for (Map.Entry<String, String> row : RightsTables.routes().get(kinds.get(i)).entrySet()) {
-                // A file that nobody has.
+                // Request a nonexistent file.
                 String path = row.getKey().replace("*", row.getKey().startsWith("/") ? "none" : "/3,01637037d6");
                 boolean isOpen = row.getValue().equals("anyone");
                 HttpURLConnection request = (HttpURLConnection) URI.create("http://" + servers.get(i).address().http() + path).toURL()

@@ -84,7 +84,7 @@ class SettingsTest {
         assertThat(ScopedFlags.rename(advice, "volume", new VolumeCommand().flags())).isEqualTo(advice);
     }
 
-    /** Gateways beside a filer had no certificates, because only those of the filer were read. */
+    /** Regression test: gateways running with a filer had no certificates, because only the filer's were loaded. */
     @Test
     void gatewaysBesideAFilerUseTheirOwnCertificates() throws StartException {
         assertThat(new FilerCommand().roles(invocation(new FilerCommand(), "-s3", "-webdav", "-sftp").flags()))
@@ -160,7 +160,7 @@ class SettingsTest {
         assertThat(server("-ip=v1", "-ip.bind=0.0.0.0").master().orElseThrow().server().listeners().bindHost()).isEqualTo("0.0.0.0");
     }
 
-    /** The gateway printed an address at which nobody reached it. */
+    /** Regression test: the gateway advertised an unreachable address. */
     @Test
     void othersAreToldWhereAServerListens() throws StartException {
         assertThat(server("-dir=/1", "-ip.bind=127.0.0.1").master().orElseThrow().server().ip()).isEqualTo("127.0.0.1");
@@ -224,7 +224,7 @@ class SettingsTest {
         assertThat(changed.server().listeners().localSocket()).contains(new LocalSocket(Path.of("/run/names"), true));
     }
 
-    /** It was ignored without a word, and all files seemed to be lost. */
+    /** Regression test: the setting was silently ignored, so all files appeared to be lost. */
     @Test
     void namesAreWhereTheConfigurationSays() throws Exception {
         world.environment.put("WEED_LEVELDB2_ENABLED", "true");

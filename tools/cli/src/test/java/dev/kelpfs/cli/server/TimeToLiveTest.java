@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Files with a time to live, from the assignment until their space is free again, with a master and a volume server on
- * one simulated clock.
+ * Tests files with a TTL, from assignment until their space is reclaimed. The master and volume server share one
+ * simulated clock.
  */
 @ExtendWith(TestDirectories.class)
 class TimeToLiveTest {
@@ -82,7 +82,7 @@ class TimeToLiveTest {
         Await.until("the volume's files are deleted", TIMEOUT, () -> filesOf(volumeId).isEmpty());
         Await.until("the master has dropped the volume", TIMEOUT,
                 () -> master("/dir/lookup?volumeId=" + volumeId).statusCode() == 404);
-        // On a slow machine the master has made other volumes meanwhile, ahead of need.
+        // On a slow machine, the master may have preallocated other volumes in the meantime.
         Await.until("its slot is free", TIMEOUT,
                 () -> master("/dir/status").body().contains("\"Max\":" + SLOTS + ",\"Free\":" + (SLOTS - volumes())));
         assertThat(send("GET", url, "").statusCode()).isEqualTo(404);
@@ -112,7 +112,7 @@ class TimeToLiveTest {
         }
     }
 
-    /** The URL of a new file, in a layout of one volume, as soon as the master knows the volume server. */
+    /** Waits for the volume server to register and returns the URL of a new file in a single-volume layout. */
     private String assign(String parameters) throws Exception {
         return Await.value("the master assigns a file", TIMEOUT, () -> {
             Matcher found = ASSIGNED.matcher(master("/dir/assign?writableVolumeCount=1&count=2&" + parameters).body());

@@ -17,8 +17,9 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.Part;
 
 /**
- * Uploads from the script of the page: small files by one request, large ones in parts, so that a broken upload goes on where it was.
- * The parameter {@code step} is {@code whole}, {@code start}, {@code part}, {@code parts} (what is there already) or {@code end}.
+ * Handles uploads from the page's script: small files in one request, large files as multipart uploads so that an
+ * interrupted upload can resume. The {@code step} parameter is {@code whole}, {@code start}, {@code part},
+ * {@code parts} (lists the uploaded parts) or {@code end}.
  */
 public final class BrowserUploads {
     private static final long MOST_BYTES = 64L << 20;
@@ -98,7 +99,7 @@ public final class BrowserUploads {
         return respond("result", "done");
     }
 
-    /** Copies an old version, which makes it the latest. */
+    /** Restores an old version by copying it, which makes it the current version. */
     private Response restore(Visit visit) throws IOException {
         String bucket = visit.required("bucket");
         String key = PageLinks.key(visit.required("key"));

@@ -21,7 +21,7 @@ import software.amazon.awssdk.services.s3.model.ListBucketsResponse;
 import software.amazon.awssdk.services.s3.model.NoSuchBucketException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** The list of buckets, and creating and deleting them. */
+/** Pages for listing, creating and deleting buckets. */
 public final class BucketPages {
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
@@ -31,15 +31,20 @@ public final class BucketPages {
     private final BucketFigures figures;
     private final BucketRights rights;
 
-    /** What the cluster knows about buckets beside S3. */
+    /** Bucket statistics that are not available through the S3 API. */
     public interface BucketFigures {
-        /** Bytes of the bucket's files, without copies; empty if nobody knows. */
+        /** Returns the bucket's size in bytes, excluding replicas; empty if unknown. */
         OptionalLong bytes(String bucket);
 
-        /** The most that it may have; empty for no limit. */
+        /** Returns the bucket's quota in bytes; empty if unlimited. */
         OptionalLong quota(String bucket) throws IOException;
 
-        /** What the filer keeps about buckets, by their names; at once for a page of them. @param first and last of the page */
+        /**
+         * Returns the filer entries for one page of buckets, keyed by name, in a single call.
+         *
+         * @param first the first bucket on the page
+         * @param last the last bucket on the page
+         */
         Map<String, Entry> entries(String first, String last) throws IOException;
     }
 
@@ -136,8 +141,9 @@ public final class BucketPages {
         try {
             deleteEmpty(visit, name);
         } catch (HttpException refused) {
-            // The gateway looks at rights first, then for objects: who may not delete the bucket keeps what is in it. With locks, some
-            // objects might be deleted and others not, so such a bucket stays as long as something is in it.
+            // The gateway checks permissions before it checks for objects, so a user who may not delete the bucket
+            // never empties it. With Object Lock, emptying could succeed only partially, so such a bucket is kept as
+            // long as it has objects.
             if (refused.status() != CONFLICT || hasLocks(visit, name)) throw refused;
             new Emptying(storage, visit.session()).empty(name);
             deleteEmpty(visit, name);

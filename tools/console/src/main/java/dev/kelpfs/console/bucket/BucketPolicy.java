@@ -3,11 +3,11 @@ package dev.kelpfs.console.bucket;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.http.HttpException;
 
-/** The policy of a bucket. */
+/** Reads bucket policies. */
 public final class BucketPolicy {
     private BucketPolicy() {}
 
-    /** The document; empty text if there is none, or the user may not see it. */
+    /** Returns the policy document, or an empty string if there is none or the user may not read it. */
     public static String of(UserStorage storage, LoginSession session, String bucket) {
         try {
             return storage.ask(s3 -> s3.getBucketPolicy(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session)))).policy();

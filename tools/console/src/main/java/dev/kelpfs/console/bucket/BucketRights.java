@@ -18,22 +18,31 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether a user may do something in a bucket, so that pages leave out what would be refused. Only the S3 gateway decides: it also knows
- * access control lists.
+ * Predicts whether a user may perform an action on a bucket, so that pages can hide actions that would be denied. The
+ * S3 gateway remains authoritative, and also evaluates ACLs.
  */
 public record BucketRights(FileTree files) {
-    /** Finds what the filer keeps about a bucket. */
+    /** Looks up a bucket's filer entry. */
     @FunctionalInterface
     interface Finder {
         Optional<Entry> entry() throws IOException;
     }
 
-    /** @param action such as {@code s3:PutObject} @param key of an object; empty for the bucket itself */
+    /**
+     * Returns whether the user is expected to be allowed the action.
+     *
+     * @param action an action such as {@code s3:PutObject}
+     * @param key the object key; empty for the bucket itself
+     */
     public boolean may(Visit visit, String action, String bucket, String key) {
         return may(visit, action, bucket, key, () -> files.find(files.buckets().child(bucket)));
     }
 
-    /** The same. @param finder asked only if the rights of the user do not decide */
+    /**
+     * Like the public overload, but with a custom entry lookup.
+     *
+     * @param finder called only if the user's own permissions are inconclusive
+     */
     boolean may(Visit visit, String action, String bucket, String key, Finder finder) {
         Identity identity = visit.session().identity();
         PolicyRequest asked = new PolicyRequest(List.of(identity.principal().arn(), identity.account().id()), action,
@@ -49,13 +58,13 @@ public record BucketRights(FileTree files) {
         }
     }
 
-    /** The user who owns a bucket; empty if it has none. */
+    /** Returns the bucket's owner, or an empty string if it has none. */
     String owner(String bucket) throws IOException {
         return files.find(files.buckets().child(bucket)).map(entry -> entry.getExtendedOrDefault(BucketHandlers.CREATOR, ByteString.EMPTY)
                 .toStringUtf8()).orElse("");
     }
 
-    /** Users without any rights of their own may do everything in buckets that somebody has given them. */
+    /** Users with no explicit permissions have full access to the buckets assigned to them. */
     private static boolean isOwner(Identity identity, Entry bucket) {
         return identity.grants().isEmpty() && identity.policies().isEmpty()
                 && identity.account().id().equals(ObjectAttributes.owner(bucket));

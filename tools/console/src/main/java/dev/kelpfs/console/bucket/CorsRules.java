@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import software.amazon.awssdk.services.s3.model.CORSRule;
 
-/** Which web pages may use a bucket from a browser. */
+/** The CORS rules section of the bucket settings page. */
 final class CorsRules {
     private static final List<String> READING = List.of("GET", "HEAD");
     private static final List<String> WRITING = List.of("GET", "HEAD", "PUT", "POST", "DELETE");
@@ -33,7 +33,11 @@ final class CorsRules {
         }
     }
 
-    /** @param mayChange whether the user sees how to change them */
+    /**
+     * Renders the section.
+     *
+     * @param mayChange whether to show the editing controls
+     */
     Html of(Visit visit, String bucket, boolean mayChange) {
         List<Html> rows = new ArrayList<>();
         List<CORSRule> rules = rules(visit.session(), bucket);
@@ -55,7 +59,7 @@ final class CorsRules {
                         <button>Add rule</button></form>""", bucket).when(mayChange));
     }
 
-    /** Adds or removes a rule; the others stay as they are. */
+    /** Adds or removes one rule, leaving the others unchanged. */
     Response change(Visit visit) throws IOException {
         String bucket = visit.required("bucket");
         List<CORSRule> rules = new ArrayList<>(rules(visit.session(), bucket));
@@ -67,7 +71,7 @@ final class CorsRules {
             rules.add(CORSRule.builder().allowedOrigins(origins).allowedMethods(isWriting ? WRITING : READING).allowedHeaders("*")
                     .exposeHeaders("ETag").build());
         } else {
-            // Others may have removed one before it.
+            // Another user may have removed an earlier rule, shifting the indexes.
             boolean isThere = removed.matches("[0-9]{1,3}") && Integer.parseInt(removed) < rules.size()
                     && visit.field("rule").equals(rules.get(Integer.parseInt(removed)).hashCode() + "");
             if (!isThere) {

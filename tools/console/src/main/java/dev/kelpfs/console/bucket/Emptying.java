@@ -9,7 +9,7 @@ import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 
-/** Deletes objects with all their versions, a thousand at a time. */
+/** Deletes objects and all their versions in batches of 1,000. */
 final class Emptying {
     private static final int MOST_TRIES = 5;
 
@@ -23,7 +23,11 @@ final class Emptying {
         this.session = session;
     }
 
-    /** @throws HttpException if some object cannot be deleted, such as a locked one; those before it are gone */
+    /**
+     * Deletes all object versions in the bucket.
+     *
+     * @throws HttpException if an object cannot be deleted, e.g. because it is locked; earlier objects stay deleted
+     */
     void empty(String bucket) {
         while (true) {
             ListObjectVersionsResponse page = storage.ask(s3 -> s3.listObjectVersions(
@@ -37,7 +41,7 @@ final class Emptying {
         }
     }
 
-    /** Deletes the objects whose keys begin so; in a bucket with versions they get a delete marker. */
+    /** Deletes all objects with the given prefix. In a versioned bucket, this creates delete markers. */
     void deleteBelow(String bucket, String prefix) {
         while (true) {
             List<ObjectIdentifier> found = storage.ask(s3 -> s3.listObjectsV2(
@@ -49,7 +53,7 @@ final class Emptying {
         }
     }
 
-    /** Ends a deletion that would go on for ever, such as of an object that a program writes again and again. */
+    /** Aborts a deletion that would never finish, e.g. because an application keeps rewriting an object. */
     private void requireProgress(ObjectIdentifier object) {
         tries = first.filter(object::equals).isPresent() ? tries + 1 : 1;
         first = Optional.of(object);
@@ -57,7 +61,11 @@ final class Emptying {
                 object.key() + " still exists after " + MOST_TRIES + " delete attempts");
     }
 
-    /** @param objects a thousand at most */
+    /**
+     * Deletes one batch.
+     *
+     * @param objects at most 1,000 objects
+     */
     void delete(String bucket, List<ObjectIdentifier> objects) {
         DeleteObjectsResponse done = storage.ask(s3 -> s3.deleteObjects(wanted -> wanted.bucket(bucket)
                 .overrideConfiguration(UserStorage.as(session)).delete(all -> all.objects(objects).quiet(true))));

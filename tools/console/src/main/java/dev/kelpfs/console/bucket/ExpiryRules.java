@@ -18,7 +18,10 @@ import software.amazon.awssdk.services.s3.model.LifecycleRule;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** Rules that delete objects by their age, and what they would delete now. Other rules are shown and kept. */
+/**
+ * The lifecycle rules section: manages expiration rules and previews what they would delete. Other rule types are
+ * listed and preserved.
+ */
 final class ExpiryRules {
     private static final int MOST_PAGES = 3;
 
@@ -38,7 +41,11 @@ final class ExpiryRules {
         }
     }
 
-    /** @param mayChange whether the user sees how to change them */
+    /**
+     * Renders the section.
+     *
+     * @param mayChange whether to show the editing controls
+     */
     Html of(Visit visit, String bucket, boolean mayChange) {
         List<Html> rows = new ArrayList<>();
         for (LifecycleRule rule : rules(visit.session(), bucket)) {
@@ -96,7 +103,7 @@ final class ExpiryRules {
                 next == null ? "" : ", based on the first " + Amounts.grouped(1000L * MOST_PAGES) + " objects");
     }
 
-    /** Adds or removes a rule; the others stay as they are. */
+    /** Adds or removes one rule, leaving the others unchanged. */
     Response change(Visit visit) throws IOException {
         String bucket = visit.required("bucket");
         String removed = visit.field("remove");

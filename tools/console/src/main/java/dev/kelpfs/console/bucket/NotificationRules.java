@@ -16,7 +16,7 @@ import software.amazon.awssdk.services.s3.model.FilterRule;
 import software.amazon.awssdk.services.s3.model.GetBucketNotificationConfigurationResponse;
 import software.amazon.awssdk.services.s3.model.QueueConfiguration;
 
-/** Which programs hear what happens in a bucket. */
+/** The event notifications section of the bucket settings page. */
 final class NotificationRules {
     private static final int MOST_TARGETS = 200;
     private static final Map<String, List<String>> EVENTS = Map.of(
@@ -26,7 +26,11 @@ final class NotificationRules {
     private final UserStorage storage;
     private final FileTree files;
 
-    /** @param files have the targets */
+    /**
+     * Creates the section.
+     *
+     * @param files the file tree that stores the notification targets
+     */
     NotificationRules(UserStorage storage, FileTree files) {
         this.storage = storage;
         this.files = files;
@@ -37,7 +41,11 @@ final class NotificationRules {
                 of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(visit.session()))));
     }
 
-    /** @param mayChange whether the user sees how to change them */
+    /**
+     * Renders the section.
+     *
+     * @param mayChange whether to show the editing controls
+     */
     Html of(Visit visit, String bucket, boolean mayChange) throws IOException {
         List<Html> rows = new ArrayList<>();
         for (QueueConfiguration rule : rules(visit, bucket).queueConfigurations()) {
@@ -76,7 +84,7 @@ final class NotificationRules {
         return "arn:minio:sqs::" + target.target() + ":" + target.kind();
     }
 
-    /** Adds or removes a rule; the others stay as they are. */
+    /** Adds or removes one rule, leaving the others unchanged. */
     Response change(Visit visit) throws IOException {
         String bucket = visit.required("bucket");
         GetBucketNotificationConfigurationResponse known = rules(visit, bucket);

@@ -7,7 +7,7 @@ import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
 
-/** Copying and moving one object. */
+/** Copies or moves a single object. */
 final class ObjectCopies {
     private static final int PRECONDITION_FAILED = 412;
 
@@ -19,7 +19,7 @@ final class ObjectCopies {
         this.rights = rights;
     }
 
-    /** The form; nothing for those who may not write beside the object. */
+    /** Renders the form, or nothing if the user lacks write permission at the object's location. */
     Html of(Visit visit, String bucket, String key) {
         if (!rights.may(visit, "s3:PutObject", bucket, key)) return Html.NONE;
         return Html.of("""
@@ -31,7 +31,11 @@ final class ObjectCopies {
                         ? Html.of("<button name=\"do\" value=\"move\">Move</button>") : Html.NONE);
     }
 
-    /** @param reason to be told if the conditions of the request do not hold */
+    /**
+     * Runs a conditional request.
+     *
+     * @param reason the error message if the precondition fails
+     */
     private static void unlessChanged(String reason, Runnable request) {
         try {
             request.run();

@@ -16,9 +16,9 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** Objects prefix by prefix, as folders and files. */
+/** Object browser that shows keys as folders and files, one prefix at a time. */
 public final class ObjectList {
-    /** Browsers become slow with more rows. */
+    /** Rows per page; more would slow browsers down. */
     private static final int ROWS = 200;
 
     private final UserStorage storage;
@@ -51,7 +51,7 @@ public final class ObjectList {
                     PageLinks.field(folder.prefix()), name, PageLinks.to("objects", "bucket", bucket, "prefix", folder.prefix()), name));
         }
         for (S3Object object : page.contents()) {
-            // The entry of the folder itself.
+            // Skip the folder's own marker object.
             if (!object.key().equals(prefix)) rows.add(row(bucket, object, object.key().substring(prefix.length())));
         }
         String title = prefix.isEmpty() ? bucket : name(prefix);
@@ -71,7 +71,7 @@ public final class ObjectList {
                         "Next " + ROWS)));
     }
 
-    /** The script shows it. */
+    /** Renders the upload area, which stays hidden until the script reveals it. */
     private static Html uploads(String bucket, String prefix) {
         return Html.of("""
                 <section class="drop" data-upload="{}" data-prefix="{}" hidden>
@@ -105,7 +105,7 @@ public final class ObjectList {
                         Amounts.time(object.lastModified()));
     }
 
-    /** Links to the bucket and all folders above. */
+    /** Renders breadcrumb links to the bucket and each parent folder. */
     static Html path(String bucket, String key) {
         StringBuilder links = new StringBuilder();
         for (int slash = key.indexOf('/'); slash >= 0; slash = key.indexOf('/', slash + 1)) {
@@ -117,7 +117,7 @@ public final class ObjectList {
                 PageLinks.to("objects", "bucket", bucket), bucket, new Html(links.toString()));
     }
 
-    /** The last part of a key, or of a folder. */
+    /** Returns the last segment of a key or folder. */
     static String name(String key) {
         String bare = key.endsWith("/") ? key.substring(0, key.length() - 1) : key;
         return bare.substring(bare.lastIndexOf('/') + 1);
@@ -127,7 +127,7 @@ public final class ObjectList {
         String bucket = visit.required("bucket");
         List<String> keys = visit.fields("key").stream().map(PageLinks::key).toList();
         List<String> folders = visit.fields("folder").stream().map(PageLinks::key).toList();
-        // Without the slash, "a" would also delete "ab", and nothing would delete all.
+        // Without the slash, "a" would also delete "ab", and an empty prefix would delete everything.
         for (String folder : folders) if (!folder.endsWith("/")) throw new HttpException(400, "folder must end with a slash, got \"" + folder + "\"");
         String back = PageLinks.to("objects", "bucket", bucket, "prefix", PageLinks.key(visit.field("prefix")));
         if (keys.isEmpty() && folders.isEmpty()) return visit.done("No items selected.", back);

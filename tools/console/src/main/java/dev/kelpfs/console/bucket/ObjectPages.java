@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
-/** One object: what it is, its content, and links for others. */
+/** Object pages: properties, content preview, download and presigned URLs. */
 public final class ObjectPages {
     private static final Set<String> PICTURES = Set.of("image/png", "image/jpeg", "image/gif", "image/webp", "image/avif", "image/svg+xml");
     private static final int PIECE = 64 << 10;
@@ -29,7 +29,11 @@ public final class ObjectPages {
     private final Optional<URI> publicGateway;
     private final ObjectCopies copies;
 
-    /** @param publicGateway where others reach the S3 gateway; empty to take the host by which the console is reached */
+    /**
+     * Creates the pages.
+     *
+     * @param publicGateway public S3 endpoint; empty to use the console's host name
+     */
     public ObjectPages(UserStorage storage, Optional<URI> publicGateway, BucketRights rights) {
         this.storage = storage;
         this.publicGateway = publicGateway;
@@ -79,7 +83,7 @@ public final class ObjectPages {
                 if (!version.isEmpty()) wanted.versionId(version);
             }));
         } catch (HttpException refused) {
-            // An answer without a body has no reason in it.
+            // A HEAD response has no body, so it carries no error message.
             if (refused.status() == 404) throw new HttpException(404, "object " + key + " not found in bucket " + bucket);
             if (refused.status() == 403) throw new HttpException(403, "access denied: cannot read " + key + " in bucket " + bucket);
             throw refused;
@@ -132,7 +136,10 @@ public final class ObjectPages {
         throw new HttpException(400, "expiration must be between 1 and 168 hours, got " + hours);
     }
 
-    /** Where others reach the gateway: as the user says, as it is configured, or at the host that the browser used. */
+    /**
+     * Returns the public gateway endpoint: the one the user entered, else the configured one, else one on the host that
+     * the browser used.
+     */
     private URI host(Visit visit) {
         String given = visit.parameter("host");
         if (!given.isEmpty()) {
@@ -170,7 +177,7 @@ public final class ObjectPages {
         String version = visit.parameter("version");
         HeadObjectResponse object = head(visit, bucket, key, version);
         boolean isShown = visit.parameter("inline").equals("on") && PICTURES.contains(type(object));
-        // What somebody has uploaded must not act as this page: no scripts, no forms, an origin of its own.
+        // Uploaded content must not run with the console's privileges: no scripts, no forms, and a separate origin.
         Response response = PageLayout.guarded(Response.of(200)).header("Content-Security-Policy",
                 "sandbox; default-src 'none'; style-src 'unsafe-inline'")
                 .header("Content-Type", isShown ? type(object) : "application/octet-stream").header("Cache-Control", "no-store")

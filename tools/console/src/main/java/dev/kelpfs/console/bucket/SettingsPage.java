@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.s3.model.DefaultRetention;
 import software.amazon.awssdk.services.s3.model.Grant;
 import software.amazon.awssdk.services.s3.model.ObjectLockConfiguration;
 
-/** The settings of a bucket: quota, versions, who may read it, policy, and when objects are deleted. */
+/** The bucket settings page: quota, versioning, public access, policy and lifecycle rules. */
 public final class SettingsPage {
     private static final String ALL_USERS = "http://acs.amazonaws.com/groups/global/AllUsers";
     private static final long MIB = 1 << 20;
@@ -33,10 +33,14 @@ public final class SettingsPage {
     private final NotificationRules notifications;
     private final BucketRights rights;
 
-    /** Runs commands of the shell, for what S3 does not know. */
+    /** Runs shell commands for settings that the S3 API does not cover. */
     @FunctionalInterface
     public interface Commands {
-        /** @throws HttpException with the reason, if it fails */
+        /**
+         * Runs a command on behalf of the session's user.
+         *
+         * @throws HttpException if the command fails; carries the reason
+         */
         void run(LoginSession session, String command);
     }
 
@@ -83,7 +87,7 @@ public final class SettingsPage {
                         : Html.of("<pre tabindex=\"0\" aria-label=\"Bucket policy\">{}</pre>", policy)));
     }
 
-    /** A section that some users may not see. */
+    /** A section that some users lack permission to view. */
     @FunctionalInterface
     private interface Part {
         Html html() throws IOException;
@@ -122,7 +126,7 @@ public final class SettingsPage {
                 : Amounts.count(retention.days(), "day")) + ", " + retention.modeAsString() + " mode";
     }
 
-    /** Empty if it is refused, or there is no such setting. */
+    /** Returns the setting, or empty if it is not configured or access is denied. */
     private static <T> Optional<T> ifThere(Supplier<T> question) {
         try {
             return Optional.ofNullable(question.get());

@@ -26,7 +26,10 @@ import software.amazon.awssdk.services.s3.S3Configuration;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
-/** Buckets and objects by the S3 gateway, with the key of a user, so that all rules for the user hold here, too. Safe for all threads. */
+/**
+ * Accesses buckets and objects through the S3 gateway with the user's own credentials, so that the user's policies also
+ * apply in the console. Thread-safe.
+ */
 public final class UserStorage implements AutoCloseable {
     private static final Duration CONNECT = Duration.ofSeconds(5);
     private static final Duration SILENCE = Duration.ofSeconds(60);
@@ -37,26 +40,38 @@ public final class UserStorage implements AutoCloseable {
     private final Supplier<Optional<URI>> gateway;
     private final AtomicReference<Optional<Connection>> connection = new AtomicReference<>(Optional.empty());
 
-    /** @param gateway where one is now; empty if the cluster has none */
+    /**
+     * Creates the client.
+     *
+     * @param gateway supplies the current gateway endpoint; empty if the cluster has none
+     */
     public UserStorage(Supplier<Optional<URI>> gateway) {
         this.gateway = gateway;
     }
 
-    /** Where the gateway is. @throws HttpException 503 if there is none */
+    /**
+     * Returns the gateway endpoint.
+     *
+     * @throws HttpException 503 if there is no gateway
+     */
     public URI gateway() {
         return gateway.get().orElseThrow(() -> new HttpException(503, "no S3 gateway is available; start one with weed s3, or start the server with -s3"));
     }
 
-    /** Loads the client of S3 while the user looks at the first page: that takes a second. */
+    /** Initializes the S3 client, which takes about a second, while the user is viewing the first page. */
     public void warmUp(LoginSession session) {
         try {
             ask(s3 -> s3.listBuckets(all -> all.overrideConfiguration(as(session))));
         } catch (HttpException refused) {
-            // Whoever opens the buckets sees why.
+            // The error is shown when the user opens the bucket list.
         }
     }
 
-    /** Sends one request. @throws HttpException with the reason of the gateway, if it refuses */
+    /**
+     * Sends one request.
+     *
+     * @throws HttpException with the gateway's error message if the request is rejected
+     */
     public <T> T ask(Function<S3Client, T> request) {
         try {
             return request.apply(client());
@@ -73,16 +88,16 @@ public final class UserStorage implements AutoCloseable {
         return said == null || said.isEmpty() ? "the S3 gateway rejected the request (" + refused.statusCode() + ")" : said;
     }
 
-    /** Puts the key of the user into a request. */
+    /** Applies the user's credentials to a request. */
     public static Consumer<AwsRequestOverrideConfiguration.Builder> as(LoginSession session) {
         return options -> options.credentialsProvider(credentials(session));
     }
 
     /**
-     * Signs a URL that anybody can use for a time.
+     * Creates a presigned URL.
      *
-     * @param host scheme and host by which they reach the gateway
-     * @param sign makes the URL
+     * @param host scheme and host at which the recipient reaches the gateway
+     * @param sign creates the URL
      */
     public static URL signed(LoginSession session, URI host, Function<S3Presigner, URL> sign) {
         try (S3Presigner presigner = S3Presigner.builder().region(Region.US_EAST_1).endpointOverride(host)

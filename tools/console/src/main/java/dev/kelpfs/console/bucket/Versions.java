@@ -14,7 +14,7 @@ import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
 import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.ObjectVersion;
 
-/** The versions of one object. */
+/** The version list of an object. */
 final class Versions {
     private static final int MOST = 100;
 
@@ -26,7 +26,7 @@ final class Versions {
         this.storage = storage;
     }
 
-    /** A table; nothing if there is only one version, or the user may not list them. */
+    /** Renders the table, or nothing if there is only one version or the user may not list versions. */
     Html of(LoginSession session, String bucket, String key) {
         ListObjectVersionsResponse page;
         try {

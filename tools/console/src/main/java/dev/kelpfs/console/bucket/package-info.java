@@ -1,4 +1,6 @@
-/** Buckets and objects: {@link dev.kelpfs.console.bucket.UserStorage} asks the S3 gateway in the name of the user. */
+/**
+ * Bucket and object pages. {@link dev.kelpfs.console.bucket.UserStorage} calls the S3 gateway on behalf of the user.
+ */
 @NullMarked
 package dev.kelpfs.console.bucket;
 

@@ -10,11 +10,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What has happened between two views of the cluster. Pure. */
+/** Derives events from two consecutive cluster snapshots. Has no side effects. */
 public final class ClusterEvents {
     private ClusterEvents() {}
 
-    /** @param before empty for the first view of this console */
+    /**
+     * Returns the events that occurred between two snapshots.
+     *
+     * @param before the previous snapshot; empty for this console's first one
+     */
     public static List<Event> between(Optional<ClusterStatus> before, ClusterStatus now) {
         List<Event> events = new ArrayList<>();
         if (now.failure().isPresent()) {
@@ -27,7 +31,7 @@ public final class ClusterEvents {
         }
         Set<String> downBefore = before.map(ClusterEvents::down).orElse(Set.of());
         for (DownServer server : now.health().down()) {
-            // The time of the master, so that several consoles say the same, and one that was restarted says it again.
+            // Use the master's timestamp, so that every console, even after a restart, produces the same event.
             if (!downBefore.contains(server.server())) {
                 events.add(Event.of(Instant.parse(server.since()), "volume server " + server.server() + " is down; it holds " + server.volumes() + (server.volumes() == 1 ? " volume" : " volumes")));
             }

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks the servers that clients use for the requests that they have answered: filers and S3 gateways, else volume servers. */
+/** Collects request totals from client-facing servers: filers and S3 gateways, or volume servers if there are none. */
 public final class ClusterRequests {
     private static final Duration LONGEST = Duration.ofSeconds(2);
     private static final int MOST_SERVERS = 50;
@@ -30,14 +30,14 @@ public final class ClusterRequests {
         this.cluster = cluster;
     }
 
-    /** What answered; nothing while no master does. */
+    /** Returns the totals of the servers that responded; empty while no master is reachable. */
     public List<RequestTotals> read() {
         List<RequestTotals> found = new ArrayList<>();
         for (ServerAddress server : servers()) {
             try {
                 found.add(RequestTotalsService.ask(channels.to(server), LONGEST));
             } catch (StatusRuntimeException | IllegalArgumentException silent) {
-                // It is down, or one of SeaweedFS, which does not count for others.
+                // The server is down, or is a SeaweedFS server, which does not report totals.
             }
         }
         return found;

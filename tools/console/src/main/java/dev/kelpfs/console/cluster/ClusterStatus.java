@@ -18,22 +18,26 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What the masters said at one time.
+ * A snapshot of the cluster state as reported by the masters.
  *
- * @param topology connected servers with their volumes
- * @param health problems that the masters know
- * @param leader address of the leading master
- * @param failure why there is nothing newer; empty if this is the present state
+ * @param topology connected servers and their volumes
+ * @param health problems known to the masters
+ * @param leader address of the leader master
+ * @param failure why the snapshot could not be refreshed; empty if it is current
  */
 public record ClusterStatus(ClusterTopology topology, Health health, String leader, Instant time, Optional<String> failure) {
-    /** Something that is wrong. @param isSevere whether files cannot be read, or may be lost soon */
+    /**
+     * A health issue.
+     *
+     * @param isSevere whether data is unreadable or at risk of being lost
+     */
     public record Problem(Html text, boolean isSevere) {}
 
     ClusterStatus failing(String reason) {
         return new ClusterStatus(topology, health, leader, time, Optional.of(reason));
     }
 
-    /** Volumes that are served, by the number of copies that they lack; those that lack none are left out. */
+    /** Returns the available but under-replicated volumes, grouped by the number of missing replicas. */
     public Map<Integer, List<Long>> lackingCopies() {
         Map<Long, List<VolumeRow>> copies = topology.volumes().collect(Collectors.groupingBy(VolumeRow::id));
         Map<Integer, List<Long>> lacking = new TreeMap<>();
@@ -44,7 +48,7 @@ public record ClusterStatus(ClusterTopology topology, Health health, String lead
         return lacking;
     }
 
-    /** What is wrong, the worst first. */
+    /** Returns the health issues, most severe first. */
     public List<Problem> problems() {
         Map<String, Problem> found = new LinkedHashMap<>();
         Set<String> shown = new HashSet<>();

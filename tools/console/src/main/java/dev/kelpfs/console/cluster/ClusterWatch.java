@@ -23,13 +23,13 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the masters for the state of the cluster, at most once in some seconds however many people look, and less often the longer the
- * answer takes: it has all volumes. Safe for all threads.
+ * Polls the masters for the cluster state. The result is cached for a few seconds regardless of the number of viewers,
+ * and for longer if the call is slow, since the response lists every volume. Thread-safe.
  */
 public final class ClusterWatch {
     private static final Duration FRESH = Duration.ofSeconds(3);
     private static final Duration UNSEEN_FRESH = Duration.ofMinutes(1);
-    /** An answer is used for so many times as long as it took, while somebody looks and while nobody does. */
+    /** Cache TTL as a multiple of the call's latency, with and without active viewers. */
     private static final int TIMES_AS_LONG = 5;
     private static final int UNSEEN_TIMES_AS_LONG = 100;
     private static final Duration STATES_FRESH = Duration.ofMinutes(1);
@@ -43,7 +43,7 @@ public final class ClusterWatch {
     private volatile @Nullable ClusterStatus last;
     private volatile long askedNanos;
     private volatile boolean isOutdated;
-    /** How long the last answer took. */
+    /** Latency of the last refresh. */
     private volatile Duration took = Duration.ZERO;
     private volatile Map<String, Long> sizes = Map.of();
     private final AtomicLong statesNanos = new AtomicLong();
@@ -55,7 +55,11 @@ public final class ClusterWatch {
         this.environment = environment;
     }
 
-    /** The present state, or the last one with the reason why there is none. @throws HttpException 503 if no master has ever answered */
+    /**
+     * Returns the current state, or the last known state along with the reason the refresh failed.
+     *
+     * @throws HttpException 503 if no master has ever responded
+     */
     public ClusterStatus view() {
         ClusterStatus known = last;
         if (known != null && !isOutdated && isFresh(askedNanos, usedFor(took, FRESH, TIMES_AS_LONG))) return known;
@@ -66,7 +70,7 @@ public final class ClusterWatch {
             isOutdated = false;
             long startNanos = environment.ticker().nanos();
             ClusterStatus now = ask(known);
-            // One that failed says nothing about the size of the cluster.
+            // The latency of a failed call is no indication of cluster size.
             took = now.failure().isEmpty() ? environment.ticker().since(startNanos) : Duration.ZERO;
             last = now;
             if (now.failure().isEmpty()) sizes = Sizes.byCollection(now.topology());
@@ -79,23 +83,27 @@ public final class ClusterWatch {
         }
     }
 
-    /** Says that somebody has changed something, so that the next view is a new one. */
+    /** Invalidates the cached state after a change, so that the next call refreshes it. */
     public void changed() {
         isOutdated = true;
     }
 
-    /** Adds what is told of each new view, with the one before. */
+    /** Registers a listener that receives the previous and the new snapshot on each refresh. */
     public void onChange(BiConsumer<Optional<ClusterStatus>, ClusterStatus> listener) {
         listeners.add(listener);
     }
 
-    /** Bytes that a volume server had when this console saw it last. */
+    /** Returns the bytes stored on a volume server when this console last saw it. */
     public OptionalLong lastStored(String server) {
         Long bytes = stored.get(server);
         return bytes == null ? OptionalLong.empty() : OptionalLong.of(bytes);
     }
 
-    /** How long an answer is used that took this long. @param atLeast however fast it was */
+    /**
+     * Returns the cache TTL for a response with the given latency.
+     *
+     * @param minTtl lower bound of the result
+     */
     static Duration usedFor(Duration took, Duration atLeast, int timesAsLong) {
         Duration longer = Duration.ofNanos(took.toNanos() * timesAsLong);
         return longer.compareTo(atLeast) > 0 ? longer : atLeast;
@@ -117,7 +125,10 @@ public final class ClusterWatch {
         }
     }
 
-    /** What the volume servers have said about themselves; at most some minutes old, because pages do not wait for many servers. */
+    /**
+     * Returns the volume servers' self-reported status. It may be a few minutes old, because pages do not wait on many
+     * servers.
+     */
     ServerStates servers() {
         if (!hasStates.get()) askServers();
         return servers;
@@ -130,8 +141,8 @@ public final class ClusterWatch {
     }
 
     /**
-     * Writes the sizes of the cluster into a row of the history; nothing if no master answers. While nobody looks, the masters are asked
-     * once a minute at most, as their answer has all volumes.
+     * Writes the cluster's capacity metrics into a history row, unless no master responds. Without active viewers, the
+     * masters are queried at most once a minute, since their response lists every volume.
      */
     public void measure(double[] row) {
         try {
@@ -141,11 +152,11 @@ public final class ClusterWatch {
             if (!hasStates.get() || !isFresh(statesNanos.get(), STATES_FRESH)) askServers();
             servers.space().ifPresent(disks -> row[Figure.FREE_BYTES.ordinal()] = disks.free());
         } catch (HttpException silent) {
-            // These figures stay unknown.
+            // Leave these metrics unknown.
         }
     }
 
-    /** Bytes of the files in a collection, each once. */
+    /** Returns the size of a collection in bytes, excluding replicas. */
     public OptionalLong bytes(String collection) {
         try {
             view();

@@ -17,7 +17,7 @@ import dev.kelpfs.shell.cluster.Members;
 import dev.kelpfs.shell.cluster.ServerFlags;
 import java.util.List;
 
-/** The flags that a server was started with, and where each came from. */
+/** Shows the flags that a server was started with and the source of each value. */
 public final class FlagsPage {
     private static final String PATH = "flags";
 
@@ -35,7 +35,7 @@ public final class FlagsPage {
         return Page.of(PATH, "", Right.READ, this::show);
     }
 
-    /** A link to the flags of a server. */
+    /** Returns a link to a server's flags page. */
     static Html link(String server) {
         return Html.of("<a href=\"{}\" title=\"Version and flags\">{}</a>", PageLinks.to(PATH, "server", server), server);
     }
@@ -61,7 +61,9 @@ public final class FlagsPage {
                 Table.of("Flags at default values", List.of("Flag", "Value", "Source", "Default"), others, "None.")));
     }
 
-    /** Only servers of the cluster are asked, not any address that a link names. */
+    /**
+     * Resolves a name to a cluster member, so that a crafted link cannot make the console contact an arbitrary address.
+     */
     private ServerAddress known(String name) {
         try {
             return Members.allServers(masters, cluster.view().topology(), "").stream().filter(server -> server.http().equals(name))

@@ -16,7 +16,7 @@ import dev.kelpfs.http.Response;
 import java.util.List;
 import java.util.Optional;
 
-/** The first page: whether all is well, how much room is left, and how much is going on. */
+/** The dashboard: cluster health, capacity and request load. */
 public final class OverviewPage {
     private static final int PERCENT = 100;
 

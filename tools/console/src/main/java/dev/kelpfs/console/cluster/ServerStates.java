@@ -18,16 +18,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** What volume servers say about themselves: their disks, version and mode. Safe for all threads. */
+/** Status reported by the volume servers: disks, version and mode. Thread-safe. */
 final class ServerStates {
     private static final Duration LONGEST = Duration.ofSeconds(3);
-    /** Free space of one disk differs a little between two answers. */
+    /** Low bits of the free space to ignore, since it varies slightly between two reports of the same disk. */
     private static final int FREE_BITS = 28;
 
     private final VolumeServerRpc volumeServers;
     private volatile Map<String, VolumeServerStatusResponse> byNode = Map.of();
 
-    /** Bytes of file systems. */
+    /** File system usage, in bytes. */
     record Space(long used, long free) {
         long all() {
             return used + free;
@@ -38,7 +38,7 @@ final class ServerStates {
         this.volumeServers = volumeServers;
     }
 
-    /** Asks all at the same time. Those that are silent are left out until they answer. */
+    /** Queries all servers concurrently. Unresponsive servers are omitted until they respond. */
     void ask(List<NodeView> nodes) {
         Map<String, VolumeServerStatusResponse> answers = new ConcurrentHashMap<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -52,28 +52,32 @@ final class ServerStates {
             answers.put(node, volumeServers.ask("disk status request", server, LONGEST,
                     stub -> stub.volumeServerStatus(VolumeServerStatusRequest.getDefaultInstance())));
         } catch (ServerCallException silent) {
-            // It counts as soon as it answers.
+            // It is included again once it responds.
         }
     }
 
-    /** Empty if it has not answered. @param node id of the server */
+    /**
+     * Returns a server's status, or empty if it has not responded.
+     *
+     * @param node the server id
+     */
     Optional<VolumeServerStatusResponse> of(String node) {
         return Optional.ofNullable(byNode.get(node));
     }
 
-    /** Space of all servers; empty if none has answered. */
+    /** Returns the total space of all servers, or empty if none has responded. */
     Optional<Space> space() {
         Set<DiskStatus> disks = new HashSet<>();
         byNode.forEach((node, state) -> disks.addAll(disks(node, state.getDiskStatusesList())));
         return disks.isEmpty() ? Optional.empty() : Optional.of(sum(disks));
     }
 
-    /** Space of one server; empty if it has not answered. */
+    /** Returns the space of one server, or empty if it has not responded. */
     Optional<Space> space(String node) {
         return of(node).map(state -> sum(disks(node, state.getDiskStatusesList()))).filter(space -> space.all() > 0);
     }
 
-    /** Several servers, or directories of one, on the same file system have the same disk. */
+    /** Deduplicates disks: servers or directories on the same file system count as one disk. */
     private static Set<DiskStatus> disks(String node, List<DiskStatus> directories) {
         Set<DiskStatus> disks = new HashSet<>();
         String host = node.replaceFirst(":[0-9]+$", "");

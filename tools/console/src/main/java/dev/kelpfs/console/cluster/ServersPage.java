@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Volume servers by data center and rack. Those that are down stay, with what they held. */
+/** Lists volume servers by data center and rack. Servers that are down stay listed with their last known contents. */
 public final class ServersPage {
     private static final Map<String, String> KINDS = Map.of("filer", "Filer", "s3", "S3 gateway");
 
@@ -108,7 +108,7 @@ public final class ServersPage {
                         JobPages.button("evacuate", "Evacuate volumes", "server", node.id()))).when(session.may(Right.CONFIGURE)));
     }
 
-    /** Servers of Kelp also name the version of SeaweedFS that they are compatible with. */
+    /** Extracts the Kelp version; Kelp servers also report the SeaweedFS version that they are compatible with. */
     private static String version(String said) {
         return said.replaceFirst(".*kelp-", "");
     }

@@ -4,19 +4,22 @@ import dev.kelpfs.shell.topology.ClusterTopology;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Sizes of what is in the volumes. Pure. */
+/** Computes logical data sizes from the topology. Has no side effects. */
 public final class Sizes {
-    /** The first ones of an erasure-coded volume have its data, the others are there to restore them. */
+    /** The first shards of an erasure-coded volume hold data; the rest are parity. */
     private static final int DATA_SHARDS = 10;
 
     private Sizes() {}
 
-    /** Bytes of the files in a collection, each once, without deleted ones. Each bucket has a collection of its name. */
+    /**
+     * Returns the size of a collection in bytes, excluding replicas and deleted files. Each bucket has a collection of
+     * the same name.
+     */
     public static long ofCollection(ClusterTopology topology, String collection) {
         return byCollection(topology).getOrDefault(collection, 0L);
     }
 
-    /** The same for all collections that have volumes. */
+    /** Like {@link #ofCollection}, but for every collection that has volumes. */
     static Map<String, Long> byCollection(ClusterTopology topology) {
         Map<Long, Long> largest = new HashMap<>();
         Map<String, Long> sizes = new HashMap<>();

@@ -19,20 +19,20 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Volumes with the servers that have them, filtered and in pages. */
+/** Lists volumes and their locations, with filtering and pagination. */
 public final class VolumesPage {
     private static final int ROWS = 200;
     private static final double MUCH_GARBAGE = 0.3;
 
     private final ClusterWatch cluster;
 
-    /** One copy. */
+    /** One replica of a volume. */
     private record Copy(String server, VolumeRow row) {}
 
     /** The shards of an erasure-coded volume on one server. */
     private record Shards(String server, EcRow row) {}
 
-    /** A choice of volumes. */
+    /** A volume filter. */
     private enum State {
         ALL("All", copies -> true),
         FEW("Under-replicated", copies -> copies.size() < copies.getFirst().row.copies()),
@@ -110,7 +110,7 @@ public final class VolumesPage {
                 "Next " + ROWS);
     }
 
-    /** Where volumes can be moved to; browsers offer them in each row. */
+    /** Renders the list of move targets, which browsers suggest in each row. */
     private Html servers() {
         return Html.of("<datalist id=\"servers\">{}</datalist>", Html.join(cluster.view().topology().nodes()
                 .map(node -> Html.of("<option value=\"{}\">", node.id()))));

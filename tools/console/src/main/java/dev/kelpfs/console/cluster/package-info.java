@@ -1,4 +1,6 @@
-/** The cluster itself: {@link dev.kelpfs.console.cluster.ClusterWatch} asks the masters, the pages show what they said. */
+/**
+ * Cluster pages. {@link dev.kelpfs.console.cluster.ClusterWatch} polls the masters, and the pages display the result.
+ */
 @NullMarked
 package dev.kelpfs.console.cluster;
 

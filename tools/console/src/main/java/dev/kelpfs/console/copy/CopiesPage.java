@@ -26,7 +26,10 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Copies elsewhere: how far behind each is, and why. The processes that make them report it to the filer that they follow. */
+/**
+ * The replication page: the status and lag of each replication job. Replication processes report their status to their
+ * source filer.
+ */
 public final class CopiesPage {
     private static final int FILE_MODE = 0600;
     private static final Duration SILENT = Duration.ofMinutes(1);
@@ -101,7 +104,7 @@ public final class CopiesPage {
                 """, name, isPaused ? "continue" : "pause", isPaused ? "Resume" : "Pause", retry, forget);
     }
 
-    /** The paths that failed, each with a button that gives it up until it changes. */
+    /** Renders the failed paths, each with a button to skip the path until it changes again. */
     private static Html skips(String name, JsonNode status) {
         List<Html> forms = new ArrayList<>();
         for (JsonNode failure : status.path("failures")) {
@@ -151,7 +154,11 @@ public final class CopiesPage {
         });
     }
 
-    /** @param hasMenu whether the menu of the failed paths follows, so that they need not be named */
+    /**
+     * Renders the status cell.
+     *
+     * @param hasMenu whether the failed paths menu follows, in which case no example path is shown
+     */
     private static Html state(JsonNode status, Duration silence, Duration behind, boolean hasMenu) {
         if (silence.compareTo(SILENT) > 0) return Table.state("bad", "No report for " + Amounts.span(silence));
         if (status.path("paused").asBoolean(false)) return Table.state("fair", "Paused");

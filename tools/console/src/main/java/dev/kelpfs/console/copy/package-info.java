@@ -1,4 +1,4 @@
-/** What follows the changes of this cluster and copies them elsewhere, as {@code weed filer.sync} does. */
+/** Status of the processes that replicate this cluster's changes elsewhere, such as {@code weed filer.sync}. */
 @NullMarked
 package dev.kelpfs.console.copy;
 

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The events that the filer keeps, for 90 days. Safe for all threads. */
+/** The event log, stored in the filer and retained for 90 days. Thread-safe. */
 public final class EventLog {
     private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
     private static final EntryPath DIRECTORY = Event.DIRECTORY;
@@ -29,18 +29,18 @@ public final class EventLog {
     private final FileTree files;
     private final AtomicReference<Instant> cleaned = new AtomicReference<>(Instant.EPOCH);
 
-    /** An event and its name, after which a listing can go on. */
+    /** An event and its entry name, which serves as the pagination cursor. */
     public record Named(String name, Event event) {}
 
     public EventLog(FileTree files) {
         this.files = files;
     }
 
-    /** Keeps an event. A filer that does not answer is logged, as the event itself has happened. */
+    /** Stores an event. A filer failure is only logged, because the event has already happened. */
     public void add(Event event) {
         String line = (event.who().isEmpty() ? "" : event.who() + " from " + event.from() + ": ") + event.what()
                 + (event.result().isEmpty() ? "" : ": " + event.result());
-        // Names and policies may have line breaks, and must not look like other lines of the log.
+        // Names and policies may contain line breaks, which must not be able to forge log lines.
         LOG.info("{}", line.replaceAll("\\R\\s*", " "));
         Entry file = event.file();
         EntryPath path = DIRECTORY.child(file.getName());
@@ -57,7 +57,12 @@ public final class EventLog {
         }
     }
 
-    /** Events from the newest on. @param after name of the last one that is known; empty to begin @param wanted part of their text */
+    /**
+     * Lists events, newest first.
+     *
+     * @param after name of the last event already seen; empty to start from the newest
+     * @param filter text that the events must contain
+     */
     public List<Named> list(String after, String wanted, int most) throws IOException {
         if (files.find(DIRECTORY).isEmpty()) return List.of();
         List<Named> found = new ArrayList<>();
@@ -77,7 +82,7 @@ public final class EventLog {
         }
     }
 
-    /** Deletes what is older than 90 days, a thousand at most. */
+    /** Deletes up to 1,000 events older than 90 days. */
     private void forgetOld(Instant now) throws IOException {
         if (files.find(DIRECTORY).isEmpty()) return;
         List<EntryPath> old = new ArrayList<>();

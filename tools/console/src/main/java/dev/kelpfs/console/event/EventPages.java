@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.List;
 
-/** What happened, and who changed what. */
+/** The events page: cluster events and the audit trail of user changes. */
 public final class EventPages {
     private static final int ROWS = 200;
     private static final int MOST_LINES = 100_000;

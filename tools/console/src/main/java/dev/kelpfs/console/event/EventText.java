@@ -7,13 +7,17 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads an event from its JSON. */
+/** Parses events from JSON. */
 final class EventText {
     private static final JsonMapper JSON = new JsonMapper();
 
     private EventText() {}
 
-    /** @throws IllegalArgumentException if it is none */
+    /**
+     * Parses one event.
+     *
+     * @throws IllegalArgumentException if the text is not a valid event
+     */
     static Event parse(String text) {
         try {
             JsonNode event = JSON.readTree(text);

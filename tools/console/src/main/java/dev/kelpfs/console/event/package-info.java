@@ -1,4 +1,7 @@
-/** What has happened: {@link dev.kelpfs.console.event.EventLog} keeps it in the filer, where all consoles see it. */
+/**
+ * The event log. {@link dev.kelpfs.console.event.EventLog} stores events in the filer, where all consoles can read
+ * them.
+ */
 @NullMarked
 package dev.kelpfs.console.event;
 

@@ -9,16 +9,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Figures over time, drawn by the script of the page. Without it, and for those who cannot see it, there is a sentence and a table. */
+/**
+ * A time series chart, drawn by the page's script. A text summary and a table serve screen readers and browsers without
+ * JavaScript.
+ */
 public final class Chart {
     private static final int TABLE_ROWS = 12;
 
     private Chart() {}
 
-    /** A line of a chart. */
+    /** One series in a chart. */
     public record Line(Figure figure, String name) {}
 
-    /** @param measured in its order @param title above the chart */
+    /**
+     * Renders a chart.
+     *
+     * @param title caption above the chart
+     * @param measured samples in chronological order
+     */
     public static Html of(String title, Span span, List<HistoryRow> measured, List<Line> lines) {
         List<HistoryRow> rows = withGaps(span, measured);
         if (rows.size() < 2) {
@@ -37,7 +45,7 @@ public final class Chart {
                 Html.join(lines.stream().map(line -> Html.of("<th scope=\"col\" class=\"number\">{}", line.name))), table(rows, lines));
     }
 
-    /** Adds a row without figures where the console did not run, so that no line bridges it. */
+    /** Inserts an empty row wherever the console was not running, so that lines do not bridge the gap. */
     private static List<HistoryRow> withGaps(Span span, List<HistoryRow> measured) {
         List<HistoryRow> rows = new ArrayList<>();
         for (HistoryRow row : measured) {
@@ -61,7 +69,7 @@ public final class Chart {
         return new Html(attributes.toString());
     }
 
-    /** Empty for what is not known. */
+    /** Formats a value; unknown values become an empty string. */
     private static String number(double value) {
         return Double.isNaN(value) ? "" : value == 0 ? "0" : String.format(Locale.ROOT, value < 10 ? "%.2f" : "%.0f", value);
     }

@@ -1,17 +1,17 @@
 package dev.kelpfs.console.history;
 
-/** What is measured. The order is that of the file, so new ones come last. */
+/** The recorded metrics. The order defines the file format, so new constants must be appended. */
 public enum Figure {
     READS("reads per second"),
     WRITES("writes per second"),
     ERRORS("errors per second"),
-    /** Half of the requests took at most so long. */
+    /** Median (p50) request latency. */
     TYPICAL_MILLIS("ms at p50"),
-    /** All but one in a hundred took at most so long. */
+    /** 99th percentile request latency. */
     SLOW_MILLIS("ms at p99"),
-    /** Bytes on the disks of the volume servers that files take, with all copies. */
+    /** Bytes that files occupy on the volume servers' disks, including all replicas. */
     STORED_BYTES("bytes stored"),
-    /** Bytes of these disks that are free. */
+    /** Free bytes on those disks. */
     FREE_BYTES("bytes free");
 
     private final String unit;

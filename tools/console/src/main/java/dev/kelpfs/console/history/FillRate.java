@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** How fast the disks fill. Pure. */
+/** The rate at which the disks are filling up. Immutable. */
 public record FillRate(double bytesADay, Duration untilFull) {
     private static final Duration LEAST = Duration.ofHours(6);
     private static final double DAY = Duration.ofDays(1).toSeconds();
     private static final long MOST_DAYS = 3650;
 
     /**
-     * From the free space at the beginning and the end of the rows.
+     * Estimates the rate from the free space in the first and last rows.
      *
-     * @return empty if less than six hours are known, or the disks do not fill within ten years
+     * @return empty if there is less than six hours of data, or the disks will not fill up within ten years
      */
     public static Optional<FillRate> of(List<HistoryRow> rows) {
         List<HistoryRow> known = rows.stream().filter(row -> !Double.isNaN(row.get(Figure.FREE_BYTES))).toList();

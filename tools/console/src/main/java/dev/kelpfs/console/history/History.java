@@ -13,20 +13,19 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 
 /**
- * Figures of the last hour in steps of 10 s, of the last day in minutes, and of the last 90 days in hours. A longer step has the mean of
- * the
- * shorter ones; of times the longest. Safe for all threads.
+ * Metric history: the last hour at 10 s resolution, the last day by minute, and the last 90 days by hour. Coarser steps
+ * hold the mean of the samples, or the maximum for p99 latency. Thread-safe.
  *
- * <p>As bytes, all big-endian: {@code KLPH}, number of figures (int), then for each {@link Span} the number of rows (int) and the rows,
- * each
- * a time (long, seconds since 1970) and its figures (double each); at the end the CRC-32C of all before it (int).
+ * <p>Serialized form, big-endian: {@code KLPH}, the number of metrics (int), then for each {@link Span} the row count
+ * (int) and the rows, each a timestamp (long, seconds since the epoch) followed by its metrics (one double each), and
+ * finally the CRC-32C of all preceding bytes (int).
  */
 public final class History {
     private static final int MAGIC = 0x4b4c5048;
     private static final int FIGURES = Figure.values().length;
 
     private final Map<Span, Deque<HistoryRow>> rows = new EnumMap<>(Span.class);
-    /** The steps that are not over yet: sums and counts. */
+    /** Running sums and counts of the steps still in progress. */
     private final Map<Span, Step> open = new EnumMap<>(Span.class);
 
     private static final class Step {
@@ -59,7 +58,11 @@ public final class History {
         for (Span span : Span.values()) rows.put(span, new ArrayDeque<>());
     }
 
-    /** Adds what was measured. @param epochSecond later than all before; others are ignored, as after a clock was set back */
+    /**
+     * Adds a sample.
+     *
+     * @param epochSecond sample time; out-of-order samples, e.g. after the clock was set back, are ignored
+     */
     public synchronized void add(long epochSecond, double[] values) {
         for (Span span : Span.values()) {
             long start = epochSecond - epochSecond % span.stepSeconds;
@@ -81,7 +84,7 @@ public final class History {
         while (all.getFirst().epochSecond() <= row.epochSecond() - (long) span.steps * span.stepSeconds) all.removeFirst();
     }
 
-    /** The rows of a span in their order, with the step that is not over yet. */
+    /** Returns the rows of a span in chronological order, including the step in progress. */
     public synchronized List<HistoryRow> rows(Span span) {
         List<HistoryRow> all = new ArrayList<>(rows.get(span));
         Step step = open.get(span);
@@ -89,7 +92,7 @@ public final class History {
         return all;
     }
 
-    /** The whole as bytes, for {@link #read}. */
+    /** Serializes the history for {@link #read}. */
     public byte[] bytes() {
         Map<Span, List<HistoryRow>> all = new EnumMap<>(Span.class);
         int count = 0;
@@ -109,7 +112,11 @@ public final class History {
         return out.putInt(checksum(out.array(), out.position())).array();
     }
 
-    /** Adds the rows of an earlier process. @throws IllegalArgumentException if the bytes are damaged or of another kind */
+    /**
+     * Loads the rows saved by a previous process.
+     *
+     * @throws IllegalArgumentException if the data is corrupt or in an unknown format
+     */
     public synchronized void read(byte[] bytes) {
         if (bytes.length < 12) throw new IllegalArgumentException("history file is truncated");
         ByteBuffer in = ByteBuffer.wrap(bytes, 0, bytes.length - 4);

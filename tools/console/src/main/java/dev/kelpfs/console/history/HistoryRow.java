@@ -3,10 +3,10 @@ package dev.kelpfs.console.history;
 import java.util.Arrays;
 
 /**
- * All figures of one step.
+ * All metric values for one step.
  *
- * @param epochSecond when the step began
- * @param values by the order of {@link Figure}; NaN for what was not known
+ * @param epochSecond start time of the step
+ * @param values in {@link ChartMetric} order; NaN for unknown values
  */
 public record HistoryRow(long epochSecond, double[] values) {
     public HistoryRow {

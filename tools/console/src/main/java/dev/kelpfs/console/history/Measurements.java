@@ -19,7 +19,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Measures each 10 s and writes the history to a file each 5 minutes and at the end, so that a restart does not lose it. */
+/**
+ * Samples metrics every 10 s, and saves the history to a file every 5 minutes and on close so that it survives
+ * restarts.
+ */
 public final class Measurements implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Measurements.class);
     private static final Duration STEP = Duration.ofSeconds(10);
@@ -34,7 +37,7 @@ public final class Measurements implements AutoCloseable {
     private final Supplier<List<RequestTotals>> requests;
     private final Consumer<double[]> cluster;
     private final PeriodicTask task;
-    /** Of the task alone, like the next. */
+    /** Confined to the sampling task, as is the next field. */
     private int step;
     private long measuredNanos;
 
@@ -49,9 +52,11 @@ public final class Measurements implements AutoCloseable {
     }
 
     /**
-     * @param file that an earlier process has left; empty to keep nothing
-     * @param requests of all processes, since their start
-     * @param cluster writes the figures of the whole cluster into a row
+     * Starts sampling.
+     *
+     * @param file history file, loaded if a previous process left one; empty to not persist the history
+     * @param requests supplies the request totals of all processes since their start
+     * @param cluster writes the cluster-wide metrics into a row
      */
     public static Measurements start(
             ServerEnvironment environment, Optional<Path> file, Supplier<List<RequestTotals>> requests, Consumer<double[]> cluster) {
@@ -72,7 +77,7 @@ public final class Measurements implements AutoCloseable {
         double seconds = environment.ticker().since(measuredNanos).toNanos() / NANOS_PER_SECOND;
         measuredNanos = environment.ticker().nanos();
         figures.measure(totals, seconds, row);
-        // The first totals are only what the next are compared with.
+        // The first totals only serve as the baseline.
         if (step++ == 0) return;
         cluster.accept(row);
         history.add(environment.clock().instant().getEpochSecond(), row);

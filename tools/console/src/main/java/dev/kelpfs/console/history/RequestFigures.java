@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** Rates and times of requests, from the differences of the totals of all processes. Used by one thread. */
+/** Computes request rates and latencies from the deltas of all processes' totals. Not thread-safe. */
 final class RequestFigures {
     private static final double TYPICAL = 0.5;
     private static final double SLOW = 0.99;
@@ -16,10 +16,11 @@ final class RequestFigures {
     private Map<String, RequestTotals> before = new HashMap<>();
 
     /**
-     * Writes the figures of requests since the last call into the row. A process that was not there then counts from the next call on.
+     * Writes the request metrics since the last call into the row. A newly seen process is counted from the next call
+     * on.
      *
-     * @param all several servers may have answered for the same process
-     * @param seconds since the last call
+     * @param all the totals; several servers may report the same process
+     * @param seconds time since the last call
      */
     void measure(Collection<RequestTotals> all, double seconds, double[] row) {
         Map<String, RequestTotals> now = new HashMap<>();
@@ -45,7 +46,7 @@ final class RequestFigures {
         row[Figure.SLOW_MILLIS.ordinal()] = quantile(times, SLOW);
     }
 
-    /** In milliseconds; NaN without requests. */
+    /** Returns a latency quantile in milliseconds, or NaN if there were no requests. */
     static double quantile(NavigableMap<Double, Double> times, double share) {
         double all = times.values().stream().mapToDouble(Double::doubleValue).sum();
         double left = all * share;

@@ -1,6 +1,6 @@
 package dev.kelpfs.console.history;
 
-/** How far back figures go, and how close to each other they are. The order is that of the file. */
+/** A time range of the history and its resolution. The order defines the file format. */
 public enum Span {
     HOUR("hour", 10, 360),
     DAY("day", 60, 1440),

@@ -1,5 +1,6 @@
 /**
- * Figures of the past: {@link dev.kelpfs.console.history.Measurements} takes them, {@link dev.kelpfs.console.history.History} keeps them.
+ * Metric history. {@link dev.kelpfs.console.history.Measurements} collects samples, and
+ * {@link dev.kelpfs.console.history.History} stores them.
  */
 @NullMarked
 package dev.kelpfs.console.history;

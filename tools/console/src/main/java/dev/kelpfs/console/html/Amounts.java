@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
-/** Sizes, counts and times as people read them. */
+/** Formats sizes, counts and times for display. */
 public final class Amounts {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneOffset.UTC);
     private static final String[] UNITS = {"bytes", "KB", "MB", "GB", "TB", "PB", "EB"};
@@ -16,7 +16,7 @@ public final class Amounts {
 
     private Amounts() {}
 
-    /** Such as {@code 1.2 TB}, in steps of a thousand. */
+    /** Formats a size in decimal units, e.g. {@code 1.2 TB}. */
     public static String bytes(long bytes) {
         double value = bytes;
         int unit = 0;
@@ -29,30 +29,30 @@ public final class Amounts {
         return (value < FEW ? tenths / TENTHS + "." + tenths % TENTHS : Long.toString(Math.round(value))) + " " + UNITS[unit];
     }
 
-    /** The same, with the exact number on hover. */
+    /** Like {@link #bytes}, but shows the exact byte count on hover. */
     public static Html size(long bytes) {
         return Html.of("<data value=\"{}\" title=\"{} bytes\">{}</data>", bytes, grouped(bytes), bytes(bytes));
     }
 
-    /** Such as {@code 12,345}. */
+    /** Formats a number with thousands separators, e.g. {@code 12,345}. */
     public static String grouped(long number) {
-        // Without a formatter, of which a page would need thousands.
+        // Avoids a formatter, since a page would need thousands of them.
         StringBuilder digits = new StringBuilder(Long.toString(number));
         for (int at = digits.length() - GROUP; at > (number < 0 ? 1 : 0); at -= GROUP) digits.insert(at, ',');
         return digits.toString();
     }
 
-    /** Such as {@code 1 volume} and {@code 3 volumes}. */
+    /** Formats a count with its noun, e.g. {@code 1 volume} or {@code 3 volumes}. */
     public static String count(long number, String one) {
         return grouped(number) + " " + one + (number == 1 ? "" : "s");
     }
 
-    /** In UTC, which the script changes to the time of the browser. */
+    /** Formats a time in UTC; the page's script converts it to the browser's time zone. */
     public static Html time(Instant time) {
         return Html.of("<time datetime=\"{}\" title=\"{} UTC\">{}</time>", time, TIME.format(time), TIME.format(time));
     }
 
-    /** Such as {@code 3 minutes}; for {@code … ago} and {@code in about …}. */
+    /** Formats an approximate duration, e.g. {@code 3 minutes}, for use in {@code … ago} and {@code in about …}. */
     public static String span(Duration length) {
         long seconds = Math.max(0, length.toSeconds());
         if (seconds < 90) return count(seconds, "second");

@@ -5,16 +5,16 @@ import java.util.Collection;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A piece of HTML. Text gets into it only escaped, so names of users and objects cannot become elements. */
+/** An HTML fragment. Text is always escaped on insertion, so user and object names cannot inject markup. */
 public record Html(String text) {
     public static final Html NONE = new Html("");
     private static final String PLACE = "{}";
 
     /**
-     * Fills a template.
+     * Fills in a template.
      *
-     * @param template written by a programmer, with {@code {}} for each value
-     * @param values pieces of HTML, or anything else, whose text is escaped; also for attributes in double quotes
+     * @param template trusted markup with a {@code {}} placeholder for each value
+     * @param values HTML fragments, or any other objects, which are escaped; also safe in double-quoted attributes
      */
     public static Html of(String template, Object... values) {
         StringBuilder out = new StringBuilder(template.length() + 16 * values.length);
@@ -41,7 +41,7 @@ public record Html(String text) {
         return new Html(text + next.text);
     }
 
-    /** This piece if the condition holds, else nothing. */
+    /** Returns this fragment if the condition is true, otherwise an empty one. */
     public Html when(boolean condition) {
         return condition ? this : NONE;
     }

@@ -3,7 +3,7 @@ package dev.kelpfs.console.html;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tables of all pages: those that are wider than the window scroll in themselves. */
+/** Renders the tables of all pages. Tables wider than the window scroll horizontally. */
 public final class Table {
     private static final String NUMBERS = "#";
     private static final String UNSEEN = "-";
@@ -11,12 +11,13 @@ public final class Table {
     private Table() {}
 
     /**
-     * A table with its frame.
+     * Renders a table in a scrollable container.
      *
-     * @param name for those who cannot see it
-     * @param columns titles; {@code #Size} is for a column of numbers, {@code -Delete} for one whose title is not shown
-     * @param rows each begins with {@code <tr>}
-     * @param empty what to say instead, if there are no rows
+     * @param name accessible label for screen readers
+     * @param columns column headers; {@code #Size} marks a numeric column, {@code -Delete} one with a hidden header
+     * @param rows the rows, each starting with {@code
+     * <tr>}
+     * @param empty message shown instead if there are no rows
      */
     public static Html of(String name, List<String> columns, List<Html> rows, String empty) {
         if (rows.isEmpty()) return Html.of("<p class=\"empty\">{}</p>", empty);
@@ -34,12 +35,12 @@ public final class Table {
                 """, name, Html.join(titles), Html.join(rows));
     }
 
-    /** A word with the colour of a state: {@code good}, {@code fair} or {@code bad}. */
+    /** Renders a colored status label of kind {@code good}, {@code fair} or {@code bad}. */
     public static Html state(String kind, String word) {
         return Html.of("<span class=\"state {}\">{}</span>", kind, word);
     }
 
-    /** The link to the next page. */
+    /** Renders the link to the next page. */
     public static Html more(String link, String text) {
         return Html.of("<p class=\"more\"><a class=\"button\" rel=\"next\" href=\"{}\">{}</a></p>", link, text);
     }

@@ -1,4 +1,7 @@
-/** Writing HTML: {@link dev.kelpfs.console.html.Html} escapes, {@link dev.kelpfs.console.html.Amounts} says numbers as people read them. */
+/**
+ * HTML rendering. {@link dev.kelpfs.console.html.Html} escapes text, and {@link dev.kelpfs.console.html.Amounts}
+ * formats numbers for display.
+ */
 @NullMarked
 package dev.kelpfs.console.html;
 

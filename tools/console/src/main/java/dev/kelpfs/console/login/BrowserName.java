@@ -3,9 +3,9 @@ package dev.kelpfs.console.login;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What people call their browser. Pure. */
+/** Derives a human-readable browser name from a user agent. Has no side effects. */
 public final class BrowserName {
-    /** In this order, because most browsers also name those that came before them. */
+    /** Order matters, because most user agents also mention their predecessors. */
     private static final Map<String, String> BROWSERS = new LinkedHashMap<>();
     private static final Map<String, String> SYSTEMS = new LinkedHashMap<>();
     private static final int MOST_CHARACTERS = 40;
@@ -29,7 +29,12 @@ public final class BrowserName {
 
     private BrowserName() {}
 
-    /** @param agent the header {@code User-Agent} @return such as {@code Firefox on Linux}; for others what they say, shortened */
+    /**
+     * Returns the display name of a browser.
+     *
+     * @param agent the {@code User-Agent} header
+     * @return a name such as {@code Firefox on Linux}, or the truncated header for unknown browsers
+     */
     public static String of(String agent) {
         String system = find(SYSTEMS, agent);
         String browser = find(BROWSERS, agent);

@@ -4,18 +4,18 @@ import dev.kelpfs.identity.Identities.KeyHolder;
 import java.time.Instant;
 
 /**
- * Somebody who may come in.
+ * The result of a successful authentication.
  *
- * @param holder whose key the console uses
- * @param token of the session of STS that the key belongs to; empty for the key of a user
- * @param subject who it is; nobody else has the same
- * @param user for people and records
- * @param way how it came in, as {@link dev.kelpfs.shell.console.ConsoleSession} has it
- * @param validUntil when the identity provider has to be asked again; the far future for others
- * @param renewal with which the provider is asked; empty if it cannot be
+ * @param holder the identity and key that the console acts with
+ * @param token STS session token of the key; empty for a user's long-term key
+ * @param subject unique identifier of the user
+ * @param user name for display and the audit log
+ * @param loginMethod how the user logged in, as stored in {@link dev.kelpfs.shell.console.ConsoleSession}
+ * @param validUntil when the login must be renewed with the identity provider; far in the future for other logins
+ * @param renewal refresh token for the provider; empty if the login cannot be renewed
  */
 public record LoginGrant(KeyHolder holder, String token, String subject, String user, String way, Instant validUntil, String renewal) {
-    /** The way of the login by the flags. */
+    /** Login method of the administrator login configured by flags. */
     static final String PASSWORD = "password";
 
     private static LoginGrant ofUser(KeyHolder holder, String way) {
@@ -23,17 +23,17 @@ public record LoginGrant(KeyHolder holder, String token, String subject, String 
         return new LoginGrant(holder, "", "user " + user, user, way, Instant.MAX, "");
     }
 
-    /** By the secret of an access key. */
+    /** Creates a grant for a login with an access key and secret key. */
     public static LoginGrant ofKey(KeyHolder holder) {
         return ofUser(holder, holder.key().id());
     }
 
-    /** By a link that was printed. */
+    /** Creates a grant for a login with a printed login link. */
     public static LoginGrant ofLink(KeyHolder holder) {
         return ofUser(holder, "link");
     }
 
-    /** By the password of the flags. */
+    /** Creates a grant for a login with the password configured by flags. */
     public static LoginGrant ofPassword(KeyHolder holder) {
         return ofUser(holder, PASSWORD);
     }

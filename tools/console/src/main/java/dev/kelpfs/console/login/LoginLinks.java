@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 
-/** Links that log in once, without a key. Safe for all threads. */
+/** Single-use login links that require no access key. Thread-safe. */
 public final class LoginLinks {
-    /** How long a link can be used. */
+    /** How long a link stays valid. */
     public static final Duration VALIDITY = Duration.ofMinutes(10);
     private static final int TOKEN_BYTES = 16;
     private static final int MOST = 100;
@@ -28,7 +28,7 @@ public final class LoginLinks {
         this.random = random;
     }
 
-    /** Makes the token of a new link. */
+    /** Creates a link and returns its token. */
     public String add(String accessKeyId) {
         Iterator<Link> all = links.values().iterator();
         while (all.hasNext()) if (clock.instant().isAfter(all.next().end) || links.size() >= MOST) all.remove();
@@ -39,7 +39,11 @@ public final class LoginLinks {
         return text;
     }
 
-    /** Uses up a token. @return the access key id; empty if it was used before or is too old */
+    /**
+     * Redeems a token.
+     *
+     * @return the access key id; empty if the token was already used or has expired
+     */
     public Optional<String> take(String token) {
         return Optional.ofNullable(links.remove(token)).filter(link -> !clock.instant().isAfter(link.end)).map(Link::accessKeyId);
     }

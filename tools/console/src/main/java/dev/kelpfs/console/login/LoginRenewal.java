@@ -4,15 +4,15 @@ import dev.kelpfs.http.Request;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Asks identity providers whether somebody may still be logged in. */
+/** Renews logins with their identity provider. */
 @FunctionalInterface
 public interface LoginRenewal {
     /**
-     * Asks the provider.
+     * Renews a login.
      *
-     * @param way the name of the provider for people
-     * @return with new rights; empty if the provider or the role refuses
-     * @throws IOException if the provider does not answer
+     * @param loginMethod the provider's display name
+     * @return a grant with refreshed permissions; empty if the provider or the role denies access
+     * @throws IOException if the provider is unreachable
      */
     Optional<LoginGrant> renew(String way, String renewal, Request request) throws IOException;
 }

@@ -10,23 +10,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A user who has logged in.
+ * The session of a logged-in user.
  *
- * @param stored what the filer has of it
- * @param key with which the console acts for the user
- * @param identity as it is now
- * @param keyEnds when the key does not work any more; empty for a key of a user
+ * @param stored the session record in the filer
+ * @param key the key that the console uses on the user's behalf
+ * @param identity the user's current identity
+ * @param keyExpiry when the key expires; empty for a user's long-term key
  */
 public record LoginSession(ConsoleSession stored, AccessKey key, Identity identity, Optional<Instant> keyEnds) {
     private static final String CLUSTER = "arn:aws:kelp:::cluster";
 
-    /** What somebody may do with the cluster itself; buckets and users have the rules of S3 and IAM. */
+    /** Cluster-level permissions. Buckets and users are governed by S3 and IAM policies instead. */
     public enum Right {
-        /** See servers, volumes and events. */
+        /** View servers, volumes and events. */
         READ("kelp:Read"),
-        /** Mend and move volumes. */
+        /** Repair and move volumes. */
         REPAIR("kelp:Repair"),
-        /** Everything else. */
+        /** All other cluster operations. */
         CONFIGURE("kelp:Configure");
 
         private final String action;
@@ -35,44 +35,48 @@ public record LoginSession(ConsoleSession stored, AccessKey key, Identity identi
             this.action = action;
         }
 
-        /** The name in policies. */
+        /** Returns the action name used in policies. */
         public String action() {
             return action;
         }
     }
 
-    /** Never that of another session, and no secret. */
+    /** Returns the session id, which is unique and not secret. */
     public String id() {
         return stored.id();
     }
 
-    /** The name for people and records. */
+    /** Returns the user name for display and the audit log. */
     public String user() {
         return stored.user();
     }
 
-    /** Whether the user came in by an identity provider. */
+    /** Returns whether the user logged in through an identity provider. */
     public boolean isOfProvider() {
         return !token().isEmpty();
     }
 
-    /** That of a session of STS, which belongs to the key; empty for the key of a user. */
+    /** Returns the STS session token of the key, or an empty string for a user's long-term key. */
     public String token() {
         return stored.credentials().token();
     }
 
     /**
-     * Whether the user may do this to something, so that pages leave out what would always be refused.
+     * Returns whether the user may perform the action on any resource, so that pages can hide actions that would always
+     * be denied.
      *
-     * @param action such as {@code iam:CreateUser}
+     * @param action an action such as {@code iam:CreateUser}
      */
     public boolean mayAnywhere(String action) {
         return identity.isAdministrator() || identity.policies().all().stream().anyMatch(policy -> policy.allowsSomewhere(action));
     }
 
-    /** Administrators may do everything, others what a policy allows them. */
+    /**
+     * Returns whether the user has a permission. Administrators have all permissions; other users need a policy that
+     * grants it.
+     */
     public boolean may(Right right) {
-        // The policies of such an account are about what is its own.
+        // A separate account's policies apply only to its own resources.
         if (identity.account().isSeparate()) return false;
         PolicyRequest request = new PolicyRequest(List.of(identity.principal().arn()), right.action, CLUSTER, name -> List.of());
         Decision decision = identity.decide(request);

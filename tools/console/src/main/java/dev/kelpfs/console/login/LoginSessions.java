@@ -25,11 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sessions of users, which the filer keeps for all consoles. They end after 12 hours, after an hour without use, and as soon as the
- * access key is deleted, replaced or disabled. An identity provider is asked again as often as it wants that. Safe for all threads.
+ * User sessions, stored in the filer and shared by all consoles. A session expires after 12 hours, after one hour of
+ * inactivity, or as soon as its access key is deleted, rotated or disabled. Federated sessions are renewed as often as
+ * the identity provider requires. Thread-safe.
  */
 public final class LoginSessions {
-    /** Of one user. A new one ends the one that was not used for the longest time. */
+    /** Maximum sessions per user. A new session evicts the least recently used one. */
     private static final int MOST_OF_USER = 20;
     private static final Logger LOG = LoggerFactory.getLogger(LoginSessions.class);
     private static final Duration BETWEEN_NOTES = Duration.ofMinutes(1);
@@ -40,14 +41,14 @@ public final class LoginSessions {
     private final InstantSource clock;
     private final RandomGenerator random;
     private final Setting setting;
-    /** A provider takes each renewal once, so requests of one session must not ask at the same time. */
+    /** Refresh tokens are single-use, so requests in the same session must not renew concurrently. */
     private final List<Object> locks = Stream.generate(Object::new).limit(LOCKS).toList();
 
     /**
-     * What differs between consoles.
+     * Per-console settings.
      *
-     * @param port of the console, because cookies of all ports of a host are in one place
-     * @param password of the login by the flags, with which its sessions end; empty for none
+     * @param port the console's port; part of the cookie name, because cookies are shared across all ports of a host
+     * @param password password of the login configured by flags; changing it invalidates those sessions. Empty for none
      */
     public record Setting(int port, String password, LoginRenewal renewal) {
         private String cookie() {
@@ -63,10 +64,10 @@ public final class LoginSessions {
         this.setting = setting;
     }
 
-    /** A session and the header that gives the browser its cookie. */
+    /** A new session and the header value that sets its cookie. */
     public record Begun(LoginSession session, String cookie) {}
 
-    /** The holder of a key, if it is enabled. */
+    /** Returns the holder of an access key, if the key is enabled. */
     public Optional<KeyHolder> holder(String accessKeyId) {
         return holder(accessKeyId, "");
     }
@@ -80,9 +81,9 @@ public final class LoginSessions {
     }
 
     /**
-     * Begins a session.
+     * Starts a session.
      *
-     * @param isSecure whether the browser came by HTTPS: over HTTP it would not keep a cookie with {@code Secure}
+     * @param isSecure whether the browser connected over HTTPS; over HTTP it would discard a {@code Secure} cookie
      */
     public Begun begin(LoginGrant grant, Origin origin, boolean isSecure) {
         SessionCookie cookie = SessionCookie.make(grant.subject(), random);
@@ -93,7 +94,7 @@ public final class LoginSessions {
                 grant.renewal().isEmpty() ? valid : longest, origin, credentials(cookie, grant, valid));
         files.add(stored);
         endOldest(SessionCookie.ofUser(stored.id()));
-        // Without a path it belongs to the directory of the page, so it also fits below a proxy's path.
+        // Without a Path the cookie is scoped to the page's directory, which also works behind a proxy prefix.
         String header = setting.cookie() + "=" + cookie.value() + "; HttpOnly; SameSite=Lax" + (isSecure ? "; Secure" : "");
         return new Begun(session(stored, grant.holder()), header);
     }
@@ -123,15 +124,15 @@ public final class LoginSessions {
             all.sort(Comparator.comparing(ConsoleSession::used).reversed());
             for (ConsoleSession old : all.stream().skip(MOST_OF_USER).toList()) files.delete(old.id());
         } catch (IOException silent) {
-            // The next login does it.
+            // The next login will evict them.
             LOG.debug("failed to evict old sessions", silent);
         }
     }
 
     /**
-     * The session of a request; empty if there is none, or it has ended.
+     * Returns the session of a request, or empty if there is none or it has expired.
      *
-     * @throws IOException if an identity provider has to say whether it goes on, and does not answer
+     * @throws IOException if the session must be renewed and the identity provider is unreachable
      */
     public Optional<LoginSession> of(Request request) throws IOException {
         for (String value : RequestCookies.of(request, setting.cookie())) {
@@ -152,7 +153,7 @@ public final class LoginSessions {
                 .filter(holder -> isEqual(cookie.proof(secret(holder.key(), session.way())), session.credentials().proof()))
                 .map(holder -> session(session, holder)));
         if (found.isEmpty()) {
-            // Else it would go on when the key is switched on again.
+            // Otherwise the session would be revived when the key is re-enabled.
             endQuietly(cookie.id());
         } else if (!now.isBefore(found.get().stored().used().plus(BETWEEN_NOTES))) {
             files.change(cookie.id(), session -> session.usedAt(now));
@@ -177,7 +178,7 @@ public final class LoginSessions {
             if (renewal.isEmpty()) return Optional.empty();
             Optional<LoginGrant> grant = setting.renewal.renew(old.way(), renewal.get(), request)
                     .filter(again -> cookie.isOf(again.subject()));
-            // Another console may have asked with the same renewal.
+            // Another console may have renewed with the same refresh token.
             if (grant.isEmpty()) return files.find(cookie.id()).filter(session -> !isDue(session, now));
             Credentials next = credentials(cookie, grant.get(), grant.get().validUntil());
             files.change(cookie.id(), session -> session.usedAt(now).with(next));
@@ -193,29 +194,33 @@ public final class LoginSessions {
         }
     }
 
-    /** The header that deletes the cookie. */
+    /** Returns the header value that clears the cookie. */
     public String withoutCookie() {
         return setting.cookie() + "=; HttpOnly; SameSite=Lax; Max-Age=0";
     }
 
-    /** Ends a session at all consoles. @throws IOException if the filer does not answer, so that others still accept it */
+    /**
+     * Ends a session on all consoles.
+     *
+     * @throws IOException if the filer is unreachable, in which case other consoles still accept the session
+     */
     public void end(String id) throws IOException {
         files.delete(id);
     }
 
-    /** Ends those of a browser that logs in anew, because it forgets their cookies. */
+    /** Ends the previous sessions of a browser that logs in again, since their cookies are about to be replaced. */
     public void endThoseOf(Request request) {
         for (String value : RequestCookies.of(request, setting.cookie())) {
             SessionCookie.read(value).ifPresent(cookie -> endQuietly(cookie.id()));
         }
     }
 
-    /** All sessions, the last used first. */
+    /** Returns all sessions, most recently used first. */
     public List<ConsoleSession> all() throws IOException {
         return sorted(files.list(""));
     }
 
-    /** Those of the same user. */
+    /** Returns all sessions of the same user. */
     public List<ConsoleSession> ofSameUser(LoginSession session) throws IOException {
         return sorted(files.list(SessionCookie.ofUser(session.id())));
     }

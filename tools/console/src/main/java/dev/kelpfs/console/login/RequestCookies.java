@@ -4,11 +4,11 @@ import dev.kelpfs.http.Request;
 import java.util.Arrays;
 import java.util.List;
 
-/** The cookies that a browser sends. Pure. Source: RFC 6265, 4. */
+/** Parses request cookies. Has no side effects. Source: RFC 6265, 4. */
 public final class RequestCookies {
     private RequestCookies() {}
 
-    /** The values of all cookies with this name, as those of several paths can have the same. */
+    /** Returns the values of all cookies with this name; cookies with different paths can share a name. */
     public static List<String> of(Request request, String name) {
         return request.headers().getAll("cookie").stream().flatMap(header -> Arrays.stream(header.split(";"))).map(String::strip)
                 .filter(each -> each.startsWith(name + "=")).map(each -> each.substring(name.length() + 1).replace("\"", "")).toList();

@@ -15,8 +15,8 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The secret by which a browser has a session, {@code user-random}: 16 hex digits of the SHA-256 of who it is, and 64 random ones. The
- * filer has only hashes of it. Pure.
+ * The secret that identifies a browser's session, in the form {@code user-random}: 16 hex digits of the SHA-256 of the
+ * subject, and 64 random hex digits. The filer stores only hashes of it. Immutable.
  */
 record SessionCookie(String value) {
     private static final String FORM = "[0-9a-f]{16}-[0-9a-f]{64}";
@@ -29,7 +29,7 @@ record SessionCookie(String value) {
         return new SessionCookie(user(subject) + HexFormat.of().formatHex(bytes(random, RANDOM_BYTES)));
     }
 
-    /** Reads what a browser has sent; empty if it is none. */
+    /** Parses a cookie value; returns empty if it is malformed. */
     static Optional<SessionCookie> read(String value) {
         return value.matches(FORM) ? Optional.of(new SessionCookie(value)) : Optional.empty();
     }
@@ -48,22 +48,29 @@ record SessionCookie(String value) {
         return value.startsWith(user(subject));
     }
 
-    /** The id of the session, which begins with {@link #ofUser}. */
+    /** Returns the session id, which starts with {@link #userPrefix}. */
     String id() {
         return ofUser(value) + HexFormat.of().formatHex(sha256(value));
     }
 
-    /** With this the ids of all sessions of a user begin. @param id of one of them */
+    /**
+     * Returns the prefix shared by the ids of all sessions of a user.
+     *
+     * @param id the id of one of those sessions
+     */
     static String ofUser(String id) {
         return id.substring(0, USER_DIGITS + 1);
     }
 
-    /** What shows that the secret of an access key is still the same. Without the cookie it says nothing about that secret. */
+    /**
+     * Returns a proof that the access key's secret is unchanged. It reveals nothing about the secret without the
+     * cookie.
+     */
     String proof(String secret) {
         return HexFormat.of().formatHex(hmac(secret, "kelp-console-session\n" + value));
     }
 
-    /** Encrypts a text, so that it can only be read with this cookie. */
+    /** Encrypts text so that it can only be decrypted with this cookie. */
     String seal(String text, RandomGenerator random) {
         if (text.isEmpty()) return "";
         byte[] iv = bytes(random, IV_BYTES);
@@ -73,7 +80,7 @@ record SessionCookie(String value) {
         return Base64.getEncoder().encodeToString(both);
     }
 
-    /** Reads such a text; empty if it was changed. */
+    /** Decrypts text from {@link #seal}; returns empty if it was tampered with. */
     Optional<String> open(String sealed) {
         try {
             byte[] both = Base64.getDecoder().decode(sealed);
@@ -113,7 +120,7 @@ record SessionCookie(String value) {
         }
     }
 
-    /** Without the secret, so that it cannot get into logs. */
+    /** Omits the secret, to keep it out of logs. */
     @Override
     public String toString() {
         return id();

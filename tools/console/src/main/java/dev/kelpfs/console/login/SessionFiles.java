@@ -27,12 +27,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sessions in the filer, which is asked each time, so that an ended one is refused at once. Only while it does not answer, what this
- * console knows counts: a cluster in trouble needs its console most. Safe for all threads.
+ * Session store backed by the filer. Every lookup goes to the filer, so an ended session is rejected immediately. The
+ * local cache is used only while the filer is unreachable, because a failing cluster needs its console most.
+ * Thread-safe.
  */
 final class SessionFiles {
     private static final Logger LOG = LoggerFactory.getLogger(SessionFiles.class);
-    /** How long a page waits for the filer. Its client tries for much longer. */
+    /** How long a page request waits for the filer. The filer client itself retries for much longer. */
     private static final Duration LONGEST = Duration.ofSeconds(5);
     private static final int MOST_KNOWN = 10_000;
 
@@ -42,7 +43,11 @@ final class SessionFiles {
     private final AtomicBoolean isSilent = new AtomicBoolean();
     private final AtomicBoolean isProbed = new AtomicBoolean();
 
-    /** @param isStored false if the filer did not answer when it began */
+    /**
+     * A cached session.
+     *
+     * @param isStored false if the filer was unreachable when the session started
+     */
     private record Known(ConsoleSession session, boolean isStored) {}
 
     SessionFiles(FileTree files, InstantSource clock) {
@@ -50,7 +55,7 @@ final class SessionFiles {
         this.clock = clock;
     }
 
-    /** Asks the filer; at once refused while it is silent. */
+    /** Calls the filer; fails fast while the filer is unreachable. */
     private <T> T ask(Callable<T> question) throws IOException {
         if (isSilent.get()) {
             probe();
@@ -71,7 +76,7 @@ final class SessionFiles {
         }
     }
 
-    /** Finds out whether the filer answers again, while pages go on. */
+    /** Checks in the background whether the filer is reachable again. */
     private void probe() {
         if (!isProbed.compareAndSet(false, true)) return;
         Thread.ofVirtual().name("kelp-console-filer").start(() -> {
@@ -112,7 +117,7 @@ final class SessionFiles {
         known.put(session.id(), new Known(session, isStored));
     }
 
-    /** Begins a session. It also begins without the filer, which gets it later. */
+    /** Adds a session. If the filer is unreachable, the session is cached locally and stored later. */
     void add(ConsoleSession session) {
         remember(session, false);
         try {
@@ -131,7 +136,11 @@ final class SessionFiles {
         remember(session, true);
     }
 
-    /** Stores a change, unless the session has ended. @param change of what others may have changed meanwhile */
+    /**
+     * Updates a session, unless it has ended.
+     *
+     * @param change applied to the latest stored state, which other consoles may have modified
+     */
     void change(String id, UnaryOperator<ConsoleSession> change) {
         known.computeIfPresent(id, (same, before) -> new Known(change.apply(before.session), before.isStored));
         try {
@@ -145,7 +154,11 @@ final class SessionFiles {
         }
     }
 
-    /** @throws IOException if the filer does not answer, so that other consoles still accept the session */
+    /**
+     * Deletes a session.
+     *
+     * @throws IOException if the filer is unreachable, in which case other consoles still accept the session
+     */
     void delete(String id) throws IOException {
         known.remove(id);
         ask(() -> files.change(List.of(path(id)), changes -> {
@@ -154,7 +167,11 @@ final class SessionFiles {
         }));
     }
 
-    /** Those that have not ended. @param prefix of their ids; empty for all */
+    /**
+     * Lists the active sessions.
+     *
+     * @param prefix session id prefix; empty for all
+     */
     List<ConsoleSession> list(String prefix) throws IOException {
         Instant now = clock.instant();
         return ask(() -> {

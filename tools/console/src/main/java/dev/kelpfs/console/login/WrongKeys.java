@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Makes addresses and names wait after wrong keys, so that nobody can try many. Safe for all threads. */
+/** Throttles failed logins per address and per key to prevent brute-force attacks. Thread-safe. */
 public final class WrongKeys {
     private static final Duration PERIOD = Duration.ofMinutes(1);
     private static final int MOST_WRONG = 5;
@@ -22,7 +22,7 @@ public final class WrongKeys {
         this.clock = clock;
     }
 
-    /** Whether one of them was wrong too often within a minute. */
+    /** Returns whether any of the keys had too many failures within the last minute. */
     public boolean mustWait(List<String> who) {
         return who.stream().map(counts::get).anyMatch(count -> count != null && count.wrong >= MOST_WRONG && !isOver(count));
     }

@@ -1,6 +1,6 @@
 /**
- * Who uses the console: {@link dev.kelpfs.console.login.LoginSessions} in the filer, links that log in once, and a limit for wrong
- * keys.
+ * Console authentication: {@link dev.kelpfs.console.login.LoginSessions} stored in the filer, single-use login links,
+ * and throttling of failed logins.
  */
 @NullMarked
 package dev.kelpfs.console.login;

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Messages that the next page of a session shows, about what was done. Safe for all threads. */
+/** Flash messages: the outcome of an action, shown on the session's next page. Thread-safe. */
 public final class Notices {
     private static final int MOST = 1000;
 

@@ -6,26 +6,30 @@ import java.io.IOException;
 import java.util.function.Predicate;
 
 /**
- * One page of the console, or one address that forms are sent to.
+ * A console page or form target.
  *
- * @param path one word, so that links are the same everywhere, also below the path of a proxy
- * @param title in the menu; empty if it is not there
- * @param allowed who may use it; for others it does not exist
+ * @param path a single path segment, so that relative links work everywhere, including behind a proxy prefix
+ * @param title menu label; empty if the page is not in the menu
+ * @param allowed selects the sessions that may use the page; others get a 404
  */
 public record Page(String path, String title, Predicate<LoginSession> allowed, Handler handler) {
-    /** Answers a request, on a virtual thread. */
+    /** Handles a request on a virtual thread. */
     @FunctionalInterface
     public interface Handler {
-        /** @throws IOException if a server does not answer or refuses; the message is for the user */
+        /**
+         * Returns the response to a request.
+         *
+         * @throws IOException if a server is unreachable or rejects the request; the message is shown to the user
+         */
         Response to(Visit visit) throws IOException;
     }
 
-    /** A page for all users. */
+    /** Creates a page available to all users. */
     public static Page of(String path, String title, Handler answer) {
         return new Page(path, title, session -> true, answer);
     }
 
-    /** A page for those who have a right. */
+    /** Creates a page that requires a permission. */
     public static Page of(String path, String title, LoginSession.Right right, Handler answer) {
         return new Page(path, title, session -> session.may(right), answer);
     }

@@ -8,19 +8,19 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 
-/** The frame of all pages: menu, messages, the command of the shell that does the same, version. Pure. */
+/** The layout shared by all pages: menu, notices, the equivalent shell command, and version. Has no side effects. */
 public final class PageLayout {
-    /** What a page may load: nothing from elsewhere, and no script or style that stands in it. */
+    /** Content Security Policy: no third-party resources, and no inline scripts or styles. */
     private static final String POLICY = String.join("; ", "default-src 'none'", "script-src 'self'", "style-src 'self'",
             "img-src 'self' data:", "connect-src 'self'", "form-action 'self'", "frame-ancestors 'none'", "base-uri 'none'");
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneOffset.UTC);
 
     private PageLayout() {}
 
-    /** A link of the menu. */
+    /** A menu item. */
     record Item(String path, String title, boolean isCurrent) {}
 
-    /** A page without menu, for those who have not logged in, and for errors. */
+    /** Renders a page without the menu, for login and error pages. */
     public static Response small(int status, String title, Html main) {
         return response(status, head(title).plus(Html.of("""
                 <body class="small">
@@ -33,7 +33,12 @@ public final class PageLayout {
                 """, title, main)));
     }
 
-    /** @param isRefreshed whether the script asks for the page again; the answer to a form, such as a new secret key, is there once */
+    /**
+     * Renders a full page.
+     *
+     * @param isRefreshed whether the script auto-refreshes the page; a form response, such as a new secret key, is
+     *     shown only once
+     */
     static Response page(int status, String title, List<Item> menu, String user, String notice, String command, Instant now,
             boolean isRefreshed, Html main) {
         Html links = Html.join(menu.stream().map(item -> Html.of("<li><a href=\"{}\"{}>{}</a></li>", item.path,
@@ -91,7 +96,7 @@ public final class PageLayout {
                 .header("Content-Security-Policy", POLICY)).body(html.text());
     }
 
-    /** Headers for everything that the console serves. */
+    /** Adds the security headers required on every console response. */
     public static Response guarded(Response response) {
         return response.header("X-Content-Type-Options", "nosniff").header("Referrer-Policy", "same-origin");
     }

@@ -6,16 +6,23 @@ import dev.kelpfs.http.HttpException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 
-/** The addresses of pages, relative to each other. */
+/** Builds relative page URLs. */
 public final class PageLinks {
     private PageLinks() {}
 
-    /** A key for a field of a form: browsers send each line break in a field as two characters, which would be another key. */
+    /**
+     * Encodes an object key for a form field. Browsers normalize line breaks in fields to CRLF, which would change the
+     * key.
+     */
     public static String field(String key) {
         return URLEncoder.encode(key, UTF_8);
     }
 
-    /** Reads such a field. @throws HttpException 400 if it is none */
+    /**
+     * Decodes a field encoded by {@link #field}.
+     *
+     * @throws HttpException 400 if it is malformed
+     */
     public static String key(String field) {
         try {
             return URLDecoder.decode(field, UTF_8);
@@ -24,7 +31,11 @@ public final class PageLinks {
         }
     }
 
-    /** A page with parameters. @param parameters names and values in turns; those without a value are left out */
+    /**
+     * Returns the URL of a page with query parameters.
+     *
+     * @param parameters alternating names and values; parameters with an empty value are omitted
+     */
     public static String to(String page, String... parameters) {
         StringBuilder link = new StringBuilder(page);
         char separator = '?';

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One request of a user who has logged in. Used by one thread. */
+/** The context of one request from a logged-in user. Not thread-safe. */
 public final class Visit {
     private static final int MOST_FORM_BYTES = 1 << 20;
 
@@ -28,7 +28,11 @@ public final class Visit {
     private @Nullable Query form;
     private String change = "";
 
-    /** @param pages all of the console, for the menu */
+    /**
+     * Creates the context.
+     *
+     * @param pages all console pages, for the menu
+     */
     public Visit(Request request, LoginSession session, List<Page> pages, Page current, Notices notices, Instant now) {
         this.request = request;
         this.session = session;
@@ -50,34 +54,34 @@ public final class Visit {
         return now;
     }
 
-    /** Whether the user wants to change something. */
+    /** Returns whether this is a write request. */
     public boolean isChange() {
         return !request.isRead();
     }
 
-    /** A parameter of the address; empty text if it is not there. */
+    /** Returns a query parameter, or an empty string if it is absent. */
     public String parameter(String name) {
         return request.parameter(name).orElse("");
     }
 
-    /** The same, which must not be empty. */
+    /** Like {@link #parameter}, but rejects an empty value. */
     public String requiredParameter(String name) {
         return request.parameter(name).filter(value -> !value.isEmpty())
                 .orElseThrow(() -> new HttpException(400, "missing query parameter \"" + name + "\""));
     }
 
-    /** A field of the form that was sent; empty text if it is not there. */
+    /** Returns a field of the submitted form, or an empty string if it is absent. */
     public String field(String name) throws IOException {
         return form().first(name).orElse("");
     }
 
-    /** All fields of that name, in their order. */
+    /** Returns all values of a form field, in order. */
     public List<String> fields(String name) throws IOException {
         return form().all(name);
     }
 
     private Query form() throws IOException {
-        // Else a GET with a body would get past the checks for changes.
+        // Otherwise a GET with a body would bypass the checks for write requests.
         if (!isChange()) throw new HttpException(405, "forms must be submitted with POST");
         Query known = form;
         if (known == null) {
@@ -89,7 +93,7 @@ public final class Visit {
         return known;
     }
 
-    /** The value of a field, which must not be empty. */
+    /** Returns a required form field, which must not be empty. */
     public String required(String name) throws IOException {
         String value = field(name).strip();
         if (value.isEmpty()) throw new HttpException(400, "\"" + name + "\" is required");
@@ -97,62 +101,72 @@ public final class Visit {
     }
 
     /**
-     * A command that ends with a name, for people to copy; empty if the name has characters that a shell reads as something else. In
-     * {@code weed shell} a semicolon begins a new command even inside quotes.
+     * Returns a copyable command that ends with a name, or an empty string if the name contains shell metacharacters.
+     * In {@code weed shell}, a semicolon starts a new command even inside quotes.
      */
     public static String command(String command, String name) {
         return name.matches("[\\p{L}\\p{N}/._=@+,:~-]*") ? command + name : "";
     }
 
-    /** Says what the user is about to change, for the list of events; also if it fails. */
+    /**
+     * Describes the change that the user is about to make, for the event log. It is recorded even if the change fails.
+     */
     public void changes(String what) {
         change = what;
     }
 
-    /** What the request was about to change; empty if it changed nothing. */
+    /** Returns the description of the attempted change, or an empty string if there was none. */
     public String change() {
         return change;
     }
 
-    /** Shows a page. @param command of the shell that does or shows the same; empty if there is none */
+    /**
+     * Renders a page.
+     *
+     * @param command the equivalent shell command; empty if there is none
+     */
     public Response show(String title, String command, Html main) {
         return show(200, title, command, main);
     }
 
-    /** The same with another status. */
+    /** Renders a page with the given HTTP status. */
     public Response show(int status, String title, String command, Html main) {
         List<PageLayout.Item> menu = pages.stream().filter(page -> !page.title().isEmpty() && page.allowed().test(session))
                 .map(page -> new PageLayout.Item(page.path().isEmpty() ? "./" : page.path(), page.title(), page == current)).toList();
         return PageLayout.page(status, title, menu, session.user(), notices.take(session.id()), command, now, !isChange(), main);
     }
 
-    /** Goes on at another page, which says what was done. @param to relative to this one */
+    /**
+     * Redirects to another page, which shows the message.
+     *
+     * @param to the target, relative to this page
+     */
     public Response done(String message, String to) {
         notices.put(session.id(), message);
         return goOn(to);
     }
 
-    /** Goes on at another page. */
+    /** Redirects to another page. */
     public static Response goOn(String to) {
         return PageLayout.guarded(Response.of(303).header("Location", to).header("Cache-Control", "no-store"));
     }
 
-    /** What conditions of policies ask for, as far as a page knows it. */
+    /** Returns the values of a policy condition key, to the extent that the console knows them. */
     public List<String> conditionKey(String key) {
         return conditionKey(key, address(), now);
     }
 
-    /** The same for a request without a session. */
+    /** Returns the values of a policy condition key for a request without a session. */
     public static List<String> conditionKey(String key, String address, Instant now) {
         return key.equals("aws:sourceip") ? List.of(address) : key.equals("aws:currenttime") ? List.of(now.toString()) : List.of();
     }
 
-    /** Who asked, for records: the address of the browser, as far as proxies on this machine tell it. */
+    /** Returns the client address for the audit log, as forwarded by local proxies. */
     public String address() {
         return address(request);
     }
 
-    /** The same for a request without a session. */
+    /** Returns the client address of a request without a session. */
     public static String address(Request request) {
         return Optional.ofNullable(request.headers().get("x-forwarded-for"))
                 .orElseGet(() -> request.remoteAddress().getAddress().getHostAddress());

@@ -1,6 +1,6 @@
 /**
- * What all pages have: {@link dev.kelpfs.console.page.Visit} is one request of a user, {@link dev.kelpfs.console.page.PageLayout} the
- * frame.
+ * Shared page infrastructure. {@link dev.kelpfs.console.page.PageContext} represents one user request, and
+ * {@link dev.kelpfs.console.page.PageLayout} renders the layout.
  */
 @NullMarked
 package dev.kelpfs.console.page;

@@ -14,32 +14,32 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An identity provider by which people can log in.
+ * An identity provider that users can log in with.
  *
- * @param name of its section, for addresses
- * @param title for people
- * @param role ARN of the role that they get; empty if their tokens name policies
- * @param console where browsers reach the console, with a slash at the end; empty to take what they say
+ * @param name the configuration section name, used in URLs
+ * @param title display name
+ * @param role ARN of the role that users assume; empty if their tokens carry policy names
+ * @param console public URL of the console, with a trailing slash; empty to derive it from the request
  */
 public record ProviderLogin(String name, String title, Client client, String role, Optional<URI> console) {
-    /** The keys of {@code security.toml}. */
+    /** The configuration keys in {@code security.toml}. */
     public static final List<KnownKey> KEYS = KnownKey.read("console.login.*", "title", "issuer", "client_id", "client_secret",
             "client_secret_file", "role", "scopes", "url");
     private static final String SECTIONS = "console.login.";
     private static final String ISSUER = ".issuer";
 
     /**
-     * Reads all that are configured.
+     * Reads all configured providers.
      *
-     * @param files reads the secrets that they name
-     * @throws ConfigurationException if one is incomplete; the message says what is missing
+     * @param files reads the secret files that they refer to
+     * @throws ConfigurationException if a provider is incomplete; the message says what is missing
      */
     public static List<ProviderLogin> all(Configuration configuration, TextFileReader files) throws ConfigurationException {
         List<ProviderLogin> found = new ArrayList<>();
         for (String key : configuration.keysInFiles().stream().sorted().toList()) {
             if (!key.startsWith(SECTIONS) || !key.endsWith(ISSUER)) continue;
             String name = key.substring(SECTIONS.length(), key.length() - ISSUER.length());
-            // The sample has a section without an issuer.
+            // The sample configuration has a section with no issuer.
             if (configuration.text(key, "").isEmpty()) continue;
             ProviderLogin next = read(configuration, name, files);
             if (found.stream().anyMatch(each -> each.title.equals(next.title))) {

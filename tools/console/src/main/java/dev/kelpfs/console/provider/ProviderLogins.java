@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes what an identity provider says for the rights of a role or of policies, by {@code AssumeRoleWithWebIdentity}, so that there is
- * one rule for who may do what. Safe for all threads.
+ * Exchanges an identity provider's token for the permissions of a role or policies using
+ * {@code AssumeRoleWithWebIdentity}, so that there is a single authorization path. Thread-safe.
  */
 public final class ProviderLogins implements LoginRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderLogins.class);
@@ -65,17 +65,21 @@ public final class ProviderLogins implements LoginRenewal {
         return all.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
-    /** Where the browser goes. @throws IOException if the provider does not answer */
+    /**
+     * Returns the authorization URL to redirect the browser to.
+     *
+     * @throws IOException if the provider is unreachable
+     */
     URI begin(ProviderLogin provider, LoginAttempt attempt) throws IOException {
         return flow.begin(provider.client(), attempt);
     }
 
     /**
-     * Lets somebody in who has come back.
+     * Completes a login after the provider's callback.
      *
-     * @throws IOException if the provider or the filer does not answer
-     * @throws TokenException if the provider refuses, or its token is not valid
-     * @throws IamException if the role is not for this user
+     * @throws IOException if the provider or the filer is unreachable
+     * @throws TokenException if the provider rejects the login or its token is invalid
+     * @throws IamException if the user may not assume the role
      */
     LoginGrant finish(ProviderLogin provider, LoginAttempt attempt, String code, Request request) throws IOException, TokenException {
         return grant(provider, flow.finish(provider.client(), attempt, code), request);
@@ -104,7 +108,7 @@ public final class ProviderLogins implements LoginRenewal {
         name.filter(text -> text.matches("[\\w+=,.@-]{2,64}")).ifPresent(text -> form.put("RoleSessionName", text));
         Optional<Role> role = identities.get().roleOf(provider.role());
         if (!provider.role().isEmpty()) form.put("RoleArn", provider.role());
-        // As long as possible, because links for others end with it.
+        // Request the maximum duration, because presigned URLs expire with the session.
         int seconds = Math.min(MOST_SECONDS, role.map(Role::maxSessionSeconds).orElse(provider.role().isEmpty() ? MOST_SECONDS : 0));
         if (seconds > 0) form.put("DurationSeconds", Integer.toString(seconds));
         Instant now = clock.instant();
@@ -118,7 +122,7 @@ public final class ProviderLogins implements LoginRenewal {
                 login.expires().isBefore(ends) ? login.expires() : ends, login.renewal());
     }
 
-    /** What people call the user. Addresses that were not checked could be anybody's. */
+    /** Returns the user's display name. Unverified email addresses are ignored, since anyone could claim them. */
     private static Optional<String> name(Claims claims) {
         boolean isChecked = claims.texts("email_verified").equals(List.of("true"));
         return Stream.of(isChecked ? claims.texts("email") : List.<String>of(), claims.texts("preferred_username"))

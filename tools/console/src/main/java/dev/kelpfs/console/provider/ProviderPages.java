@@ -20,11 +20,11 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** The ways of a browser to an identity provider and back. */
+/** Handles the redirect to an identity provider and its callback. */
 public final class ProviderPages {
-    /** The address that leads to the provider. */
+    /** Path that redirects to the provider. */
     public static final String AWAY = "login-with";
-    /** The address that the provider sends the browser to. */
+    /** Callback path that the provider redirects the browser to. */
     public static final String BACK = "login-back";
     private static final int SECRET_BYTES = 32;
     private static final int MINUTES = 10;
@@ -35,17 +35,17 @@ public final class ProviderPages {
     private final Place place;
 
     /**
-     * Where the console is.
+     * The console's location.
      *
-     * @param prefix path below which a proxy passes requests on without removing it
+     * @param prefix path prefix that a proxy forwards without stripping
      */
     public record Place(int port, String prefix) {}
 
-    /** What the login page does with the outcome. */
+    /** Handles the login outcome; implemented by the login page. */
     public interface Outcome {
         Response begin(Request request, LoginGrant grant);
 
-        /** Shows why nobody was let in. */
+        /** Shows why the login failed. */
         Response refuse(int status, String reason);
 
         boolean isSecure(Request request);
@@ -61,20 +61,24 @@ public final class ProviderPages {
         return "kelp-login-" + place.port;
     }
 
-    /** The links of the login page. */
+    /** Renders the provider links on the login page. */
     public Html links() {
         return Html.join(logins.all().stream().map(each -> Html.of("""
                 <p class="stack"><a class="button" href="{}">Log in with {}</a></p>
                 """, PageLinks.to(AWAY, "provider", each.name()), each.title())));
     }
 
-    /** What to say after somebody has logged out who came in by a provider; nothing for others. @param way of the session */
+    /**
+     * Renders the notice shown after a federated user logs out; nothing for other users.
+     *
+     * @param loginMethod the session's login method
+     */
     public Html afterLogout(String way) {
         return logins.all().stream().filter(each -> each.title().equals(way)).findFirst().map(provider -> Html.of(
                 "<p role=\"status\">You have been logged out of the console, but may still be logged in to" + " {}. If this is a shared computer, log out there too.</p>", provider.title())).orElse(Html.NONE);
     }
 
-    /** Sends the browser to a provider. */
+    /** Redirects the browser to a provider. */
     public Response away(Request request, Outcome outcome) {
         Optional<ProviderLogin> provider = logins.named(request.parameter("provider").orElse(""));
         if (provider.isEmpty()) return outcome.refuse(404, "Unknown identity provider.");
@@ -96,8 +100,8 @@ public final class ProviderPages {
     }
 
     /**
-     * The address for the way back, exactly as browsers see it. The login page names it, as only the browser knows the path that a proxy
-     * removes. The provider refuses any that is not registered.
+     * Returns the callback URL exactly as the browser sees it. It is derived from the login page's URL, since only the
+     * browser knows a path prefix that a proxy strips. The provider rejects unregistered URLs.
      */
     private URI back(Request request, ProviderLogin provider, boolean isSecure) {
         if (provider.console().isPresent()) return provider.console().get().resolve(BACK);
@@ -109,10 +113,10 @@ public final class ProviderPages {
         return URI.create(isOwn ? page : (isSecure ? "https://" : "http://") + host + place.prefix + "/").resolve(BACK);
     }
 
-    /** Lets in who has come back from a provider. */
+    /** Handles the provider's callback and logs the user in. */
     public Response back(Request request, Outcome outcome) {
         Response response = answer(request, outcome);
-        // Each attempt is for one code.
+        // Each attempt is valid for a single code.
         return response.addHeader("Set-Cookie", cookie() + "=; HttpOnly; SameSite=Lax; Max-Age=0");
     }
 

@@ -1,6 +1,6 @@
 /**
- * Logging in by identity providers, which {@code security.toml} names. What somebody may do then is decided as for everybody who asks for a
- * session with such a token. Start at {@link dev.kelpfs.console.provider.ProviderLogins}.
+ * Login through the identity providers configured in {@code security.toml}. Permissions are determined as for any other
+ * caller that requests a session with such a token. Start at {@link dev.kelpfs.console.provider.ProviderLogins}.
  */
 @NullMarked
 package dev.kelpfs.console.provider;

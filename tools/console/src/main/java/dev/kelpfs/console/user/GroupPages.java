@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Groups: who belongs to one has its policies. */
+/** IAM group pages. Members inherit the group's policies. */
 final class GroupPages {
     private static final String NAME = "GroupName";
 
@@ -97,7 +97,7 @@ final class GroupPages {
         return visit.done("User " + user + " removed from group " + group + ".", link(group));
     }
 
-    /** IAM deletes only groups that have nothing any more. */
+    /** Removes members and policies first, because IAM deletes only empty groups. */
     private Response delete(Visit visit) throws IOException {
         String name = visit.required("name");
         visit.changes("group " + name + " deleted");

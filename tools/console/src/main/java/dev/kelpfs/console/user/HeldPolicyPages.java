@@ -14,7 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The policies of a user or group: shared ones are given and taken away, those of its own are written here. */
+/** The policies of a user or group: attaches and detaches managed policies, and edits inline policies. */
 final class HeldPolicyPages {
     private static final String MOST = "1000";
 
@@ -30,7 +30,7 @@ final class HeldPolicyPages {
                 Page.of("own-policy-delete", "", this::delete));
     }
 
-    /** The section of the holder's page. */
+    /** Renders the policies section of the user or group page. */
     Html of(Visit visit, PolicyHolder holder) throws IOException {
         List<Html> rows = new ArrayList<>();
         Set<String> given = new HashSet<>();
@@ -80,7 +80,7 @@ final class HeldPolicyPages {
         return PageLinks.to("own-policy", "kind", holder.kind(), "holder", holder.name(), "policy", policy);
     }
 
-    /** The shared policies that the holder lacks; nothing for those who may not list them. */
+    /** Renders a selector of the managed policies not yet attached; nothing if the user may not list policies. */
     private Html choice(Visit visit, PolicyHolder holder, Set<String> given) throws IOException {
         List<Html> options = new ArrayList<>();
         try {

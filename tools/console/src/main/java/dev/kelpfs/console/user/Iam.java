@@ -22,7 +22,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/** Calls actions of IAM as the user of a visit, who needs the rights for them. Safe for all threads. */
+/** Calls IAM actions as the logged-in user, who must have permission for them. Thread-safe. */
 public final class Iam {
     private final IamApi api;
 
@@ -30,15 +30,15 @@ public final class Iam {
         this.api = api;
     }
 
-    /** An element of an answer. */
+    /** An element of an IAM response. */
     public record Part(Element element) {
-        /** The text of the first element of that name below this one; empty if there is none. */
+        /** Returns the text of the first descendant with this name, or an empty string if there is none. */
         public String text(String name) {
             NodeList found = element.getElementsByTagName(name);
             return found.getLength() == 0 ? "" : found.item(0).getTextContent();
         }
 
-        /** The members of a list. */
+        /** Returns the members of a list element. */
         List<Part> members(String list) {
             List<Part> members = new ArrayList<>();
             NodeList lists = element.getElementsByTagName(list);
@@ -50,10 +50,10 @@ public final class Iam {
     }
 
     /**
-     * Runs an action.
+     * Calls an action.
      *
-     * @param parameters names and values in turns
-     * @throws HttpException with the reason, if it is refused
+     * @param parameters alternating names and values
+     * @throws HttpException if the call is rejected; carries the reason
      */
     Part ask(Visit visit, String action, String... parameters) throws IOException {
         Map<String, String> form = new HashMap<>();
@@ -66,12 +66,12 @@ public final class Iam {
         }
     }
 
-    /** A policy as IAM sends it, which is encoded as in an address. */
+    /** Decodes a policy document, which IAM returns URL-encoded. */
     static String document(String encoded) {
         return URLDecoder.decode(encoded, UTF_8);
     }
 
-    /** Reads an answer. */
+    /** Parses an IAM response. */
     public static Part parse(String document) throws IOException {
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Access keys: when they were used last, new ones, and switching them off. */
+/** Access key pages: last-used times, creation, deactivation and deletion. */
 final class KeyPages {
     private final Iam iam;
 
@@ -58,7 +58,7 @@ final class KeyPages {
         }
     }
 
-    /** Shows the secret, which nobody can see again. */
+    /** Creates a key and shows its secret, which cannot be retrieved later. */
     private Response create(Visit visit) throws IOException {
         String user = visit.required("user");
         visit.changes("access key created for user " + user);

@@ -6,9 +6,9 @@ import dev.kelpfs.http.HttpException;
 import java.io.IOException;
 
 /**
- * A user or a group, to whom policies can be given.
+ * A user or group that policies can be attached to.
  *
- * @param kind as names of actions of IAM have it: {@code User} or {@code Group}
+ * @param kind {@code User} or {@code Group}, as spelled in IAM action names
  */
 record PolicyHolder(String kind, String name) {
     static final String USER = "User";
@@ -18,22 +18,22 @@ record PolicyHolder(String kind, String name) {
         if (!kind.equals(USER) && !kind.equals(GROUP)) throw new HttpException(400, "kind must be User or Group, got " + kind);
     }
 
-    /** The one that a form is about. */
+    /** Returns the holder that the submitted form refers to. */
     static PolicyHolder ofForm(Visit visit) throws IOException {
         return new PolicyHolder(visit.required("kind"), visit.required("holder"));
     }
 
-    /** The parameter of IAM that has the name. */
+    /** Returns the IAM parameter that carries the holder's name. */
     String parameter() {
         return kind + "Name";
     }
 
-    /** The page that shows it. */
+    /** Returns the URL of the holder's page. */
     String link() {
         return PageLinks.to(kind.equals(USER) ? "user" : "group", "name", name);
     }
 
-    /** Such as {@code group writers}. */
+    /** Returns a label such as {@code group writers}. */
     @Override
     public String toString() {
         return (kind.equals(USER) ? "user " : "group ") + name;

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Policies that several users and groups share. */
+/** Pages for managed policies, which can be attached to multiple users and groups. */
 final class PolicyPages {
     static final String EXAMPLE = """
             {
@@ -43,7 +43,7 @@ final class PolicyPages {
                 Page.of("policy-store", "", this::store), Page.of("policy-delete", "", this::delete));
     }
 
-    /** Where the document is written. */
+    /** Renders the policy document editor. */
     static Html editor(String document) {
         return Html.of("<textarea name=\"document\" rows=\"16\" required spellcheck=\"false\" aria-label=\"Policy" + " JSON\">{}</textarea>",
                 document);
@@ -130,7 +130,8 @@ final class PolicyPages {
         try {
             addVersion(visit, arn, document);
         } catch (HttpException refused) {
-            // IAM keeps a few versions. The oldest one goes only for a document that is accepted.
+            // IAM keeps a limited number of versions. Delete the oldest only once the new document has passed
+            // validation.
             if (refused.status() != CONFLICT) throw refused;
             deleteOldestVersion(visit, arn);
             addVersion(visit, arn, document);

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** "What may this user do in this bucket?", with the statement that decides. */
+/** The policy simulator: shows what a user may do in a bucket, and the deciding statement. */
 public final class RightsPage {
     private static final List<List<String>> QUESTIONS = List.of(
             List.of("List objects", "s3:ListBucket", ""), List.of("Read objects", "s3:GetObject", "/*"),
@@ -19,10 +19,13 @@ public final class RightsPage {
     private final Iam iam;
     private final BucketPolicies policies;
 
-    /** Finds the policies of buckets. */
+    /** Looks up bucket policies. */
     @FunctionalInterface
     public interface BucketPolicies {
-        /** The document as the user of the visit sees it; empty text if there is none, or the user may not see it. */
+        /**
+         * Returns the policy document as visible to the logged-in user, or an empty string if there is none or access
+         * is denied.
+         */
         String of(Visit visit, String bucket);
     }
 

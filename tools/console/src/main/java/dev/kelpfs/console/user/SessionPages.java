@@ -13,7 +13,7 @@ import dev.kelpfs.shell.console.ConsoleSession;
 import java.io.IOException;
 import java.util.List;
 
-/** Who is logged in: users see and end their own sessions, administrators all. */
+/** The active sessions page. Users can view and revoke their own sessions; administrators can view and revoke all. */
 public final class SessionPages {
     private static final String PATH = "sessions";
     private static final int MOST_ROWS = 500;
@@ -59,7 +59,7 @@ public final class SessionPages {
 
     private Response end(Visit visit) throws IOException {
         String id = visit.required("id");
-        // Somebody else's looks as if it were not there.
+        // Another user's session is reported as not found.
         ConsoleSession ended = visible(visit).stream().filter(each -> each.id().equals(id)).findFirst()
                 .orElseThrow(() -> new HttpException(404, "this session has already ended"));
         visit.changes("session for " + ended.user() + " from " + ended.origin().address() + " revoked");

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The list of users, and making one. */
+/** Pages for listing, creating and deleting users. */
 public final class UserPages {
     @SuppressWarnings("InlineFormatString") // A policy document is easier to read as a named constant.
     private static final String OF_CLUSTER = """
@@ -34,7 +34,11 @@ public final class UserPages {
     private final HeldPolicyPages policies;
     private final GroupPages groups;
 
-    /** @param api of which users see what they may */
+    /**
+     * Creates the pages.
+     *
+     * @param api the IAM API, which enforces each user's permissions
+     */
     public UserPages(IamApi api, RightsPage.BucketPolicies ofBuckets) {
         this.iam = new Iam(api);
         this.keys = new KeyPages(iam);
@@ -68,7 +72,7 @@ public final class UserPages {
         return PageLinks.to("user", "name", user);
     }
 
-    /** The name by which IAM knows the visitor, which is shorter in an account with users of its own. */
+    /** Returns the logged-in user's IAM name, which omits the account prefix for users in a separate account. */
     private static String own(LoginSession session) {
         return AccountName.of(session.user()).name();
     }
@@ -84,7 +88,7 @@ public final class UserPages {
             }
             next = page.text("Marker");
         } catch (HttpException refused) {
-            // Everybody sees oneself.
+            // Users who cannot list users can still view their own page.
             boolean isUser = visit.session().identity().principal().isUser();
             if (refused.status() == 403) return Visit.goOn(isUser ? link(own(visit.session())) : "sessions");
             throw refused;
@@ -107,7 +111,7 @@ public final class UserPages {
                 """, Html.join(ROLES.entrySet().stream().map(role -> Html.of("<option value=\"{}\">{}", role.getKey(), role.getValue()))));
     }
 
-    /** The page of a user that has exactly this name; empty if there is none, or the visitor may not see it. */
+    /** Returns the URL of the user with exactly this name, or empty if there is none or access is denied. */
     public Optional<String> find(Visit visit, String name) throws IOException {
         if (!name.matches("[A-Za-z0-9_+=,.@-]+")) return Optional.empty();
         try {
@@ -179,7 +183,7 @@ public final class UserPages {
         String name = visit.required("name");
         if (name.equals(own(visit.session()))) throw new HttpException(400, "you cannot delete your own user (" + name + "); ask another administrator");
         visit.changes("user " + name + " deleted");
-        // IAM deletes only users who have nothing any more.
+        // IAM deletes a user only once its keys, policies and group memberships are gone.
         for (Part key : iam.ask(visit, "ListAccessKeys", "UserName", name).members("AccessKeyMetadata")) {
             iam.ask(visit, "DeleteAccessKey", "UserName", name, "AccessKeyId", key.text("AccessKeyId"));
         }

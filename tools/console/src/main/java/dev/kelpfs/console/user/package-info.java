@@ -1,4 +1,7 @@
-/** Users, their keys and what they may do, by the actions of IAM: {@link dev.kelpfs.console.user.Iam} calls them as who is logged in. */
+/**
+ * Pages for users, access keys and permissions. {@link dev.kelpfs.console.user.Iam} calls the IAM actions as the
+ * logged-in user.
+ */
 @NullMarked
 package dev.kelpfs.console.user;
 

@@ -3,24 +3,29 @@ package dev.kelpfs.console.why;
 import java.util.Optional;
 
 /**
- * One thing that decides whether something can be written.
+ * One precondition for a write, and its result.
  *
- * @param question such as {@code Is there room in the quota?}
- * @param reason what was found
- * @param nextStep what to do; empty if nothing is wrong
- * @param remedy the next step as a button, where it loses nothing
+ * @param question the label, such as {@code Bucket is within quota}
+ * @param reason the finding
+ * @param nextStep recommended action; empty if the check passed
+ * @param remedy a button for the recommended action, if it is non-destructive
  */
 public record Check(String question, Verdict verdict, String reason, String nextStep, Optional<Remedy> remedy) {
-    /** A button. */
+    /** A button that helps fix a failed check. */
     public sealed interface Remedy {
-        /** Opens a page of the console where it can be done. */
+        /** Opens the console page where the problem can be fixed. */
         record Open(String text, String page) implements Remedy {}
 
-        /** Does it at once. @param action of Repairs @param field name of the value that it takes */
+        /**
+         * Runs the fix immediately.
+         *
+         * @param action an action of the Repairs page
+         * @param field name of the action's parameter
+         */
         record Run(String text, String action, String field, String value) implements Remedy {}
     }
 
-    /** What was found. */
+    /** The result of a check. */
     public enum Verdict {
         GOOD("pass"), BAD("fail"), UNKNOWN("unknown");
 

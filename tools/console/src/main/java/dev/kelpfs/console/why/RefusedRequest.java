@@ -13,22 +13,22 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A change over S3 that was refused, as its gateway has kept it.
+ * A rejected S3 write request, as recorded by its gateway.
  *
- * @param who the user; empty if that was not known
+ * @param who the user; empty if unknown
  * @param what the operation, such as {@code PUT_OBJECT}
- * @param path of the bucket or object at the filer
- * @param code of the error, such as {@code AccessDenied}
+ * @param path filer path of the bucket or object
+ * @param code the error code, such as {@code AccessDenied}
  */
 public record RefusedRequest(Instant time, String who, String what, EntryPath path, String code, String reason) {
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** Whether a text may be the id of a request, as responses of S3 have it. Names of buckets have no capitals. */
+    /** Returns whether the text looks like an S3 request ID. Bucket names cannot contain uppercase letters. */
     public static boolean isId(String text) {
         return text.matches("[0-9A-F]{17,32}");
     }
 
-    /** Finds it by the id; empty if it was no change, was not refused, or is older than an hour. */
+    /** Looks up a request by ID; empty if it was not a write, was not rejected, or is more than an hour old. */
     public static Optional<RefusedRequest> find(FileTree files, String id) throws IOException {
         Optional<Entry> kept = files.find(RefusedRequests.DIRECTORY.child(id));
         if (kept.isEmpty()) return Optional.empty();
@@ -46,7 +46,10 @@ public record RefusedRequest(Instant time, String who, String what, EntryPath pa
         }
     }
 
-    /** Such as {@code PUT_OBJECT of /buckets/a/b by anna was refused: AccessDenied, no policy allows it}. */
+    /**
+     * Returns a summary such as {@code PUT_OBJECT on /buckets/a/b by anna was rejected: AccessDenied, no policy allows
+     * it}.
+     */
     public String text() {
         return what + " on " + path + (who.isEmpty() ? "" : " by " + who) + " was rejected: " + code + (reason.isEmpty() ? "" : ", " + reason);
     }

@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The checks for a bucket or path, and a user. */
+/** The write diagnostics page: runs the checks for a bucket or path and an optional user. */
 public final class WhyPage {
     private final WriteChecks checks;
 
@@ -28,7 +28,7 @@ public final class WhyPage {
         return Page.of("why", "Write diagnostics", Right.READ, this::show);
     }
 
-    /** A path as people write it: {@code pictures} is a bucket, what begins with a slash is a path. */
+    /** Parses user input: a name such as {@code photos} is a bucket, and anything starting with a slash is a path. */
     public static EntryPath path(String text) throws EntryPathException {
         return EntryPath.parse(text.startsWith("/") ? text : "/buckets/" + text);
     }

@@ -38,16 +38,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Finds what keeps somebody from writing to a path. The checks are those that a write meets, in their order; the last one asks the master
- * for
- * a place for data, as a write does. Nothing is stored.
+ * Diagnoses why a user cannot write to a path. Runs the same checks as a real write, in the same order; the last one
+ * requests a volume assignment from the master. No data is written.
  */
 public final class WriteChecks {
     private static final EntryPath RULES = EntryPath.parse("/etc/seaweedfs/filer.conf");
 
     private static final Remedy SERVERS = new Remedy.Open("View servers", "servers");
 
-    /** The user that unsigned requests count as, if somebody has made it. */
+    /** The identity used for unsigned requests, if it is configured. */
     private static final String NOBODY = "anonymous";
 
     private final FileTree files;
@@ -60,12 +59,17 @@ public final class WriteChecks {
         this.masters = masters;
     }
 
-    /** A request that was refused within the last hour, by its id. */
+    /** Looks up a request that was rejected within the last hour. */
     public Optional<RefusedRequest> refused(String id) throws IOException {
         return RefusedRequest.find(files, id);
     }
 
-    /** @param path of a file or directory, as in {@code /buckets/pictures/a.jpg} @param user empty to leave rights out */
+    /**
+     * Runs the checks for a path.
+     *
+     * @param path a file or directory, e.g. {@code /buckets/photos/a.jpg}
+     * @param user the user; empty to skip the permission checks
+     */
     public List<Check> of(EntryPath path, String user) throws IOException {
         List<Check> checks = new ArrayList<>();
         Optional<String> bucket = bucket(path);
@@ -85,7 +89,7 @@ public final class WriteChecks {
         return checks;
     }
 
-    /** The checks for a refused request, as it would be decided now. */
+    /** Runs the checks for a rejected request against the current state. */
     public List<Check> of(RefusedRequest refused) throws IOException {
         if (!refused.who().isEmpty()) return of(refused.path(), refused.who());
         if (identities.get().named(NOBODY).isPresent()) return of(refused.path(), NOBODY);
@@ -166,7 +170,7 @@ public final class WriteChecks {
                 : Optional.of(Policy.stored(document.toStringUtf8(), problem -> { }).named("the bucket"));
     }
 
-    /** The settings of the longest prefix, which decide. */
+    /** Returns the storage rule that applies to the path, which is the one with the longest prefix. */
     private PathConf rule(EntryPath path) throws IOException {
         Optional<Entry> file = files.find(RULES);
         if (file.isEmpty()) return PathConf.getDefaultInstance();
@@ -214,7 +218,10 @@ public final class WriteChecks {
         }
     }
 
-    /** Without the words of clients of SeaweedFS before it, as in {@code failed to find writable volumes for …: error: no room}. */
+    /**
+     * Strips the SeaweedFS-style prefix from a message such as
+     * {@code failed to find writable volumes for …: error: no space}.
+     */
     private static String cause(String message) {
         return message.substring(message.lastIndexOf("error: ") + (message.contains("error: ") ? "error: ".length() : 1));
     }

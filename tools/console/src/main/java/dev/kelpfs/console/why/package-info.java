@@ -1,4 +1,4 @@
-/** "Why can I not write?": {@link dev.kelpfs.console.why.WriteChecks} looks at everything that decides, in its order. */
+/** Write diagnostics. {@link dev.kelpfs.console.why.WriteChecks} runs every check that a write must pass, in order. */
 @NullMarked
 package dev.kelpfs.console.why;
 

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
 
-/** A command of the shell that runs, or has run. Safe for all threads. */
+/** A running or finished shell command. Thread-safe. */
 public final class Job {
     private static final int MOST_OUTPUT = 1 << 20;
 
@@ -21,7 +21,7 @@ public final class Job {
     };
     private volatile Optional<Result> result = Optional.empty();
 
-    /** How a command ended. */
+    /** The outcome of a command. */
     public record Result(boolean isDone, Instant time) {}
 
     Job(int number, String command, String user, Instant started) {
@@ -47,17 +47,17 @@ public final class Job {
         return started;
     }
 
-    /** Empty while it runs. */
+    /** Returns the result, or empty while the job is running. */
     public Optional<Result> result() {
         return result;
     }
 
-    /** What it has printed so far. */
+    /** Returns the output so far. */
     public String text() {
         return output.toString(StandardCharsets.UTF_8);
     }
 
-    /** The last thing that it said, such as why it failed. */
+    /** Returns the last line of output, which is typically the failure reason. */
     public String lastLine() {
         return text().lines().reduce("no output", (before, line) -> line);
     }

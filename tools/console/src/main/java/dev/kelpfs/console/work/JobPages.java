@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Commands that can be started, and what they print. */
+/** Pages for starting jobs and viewing their output. */
 public final class JobPages {
     private static final String SERVER = "[A-Za-z0-9.:\\[\\]_-]+";
     private static final String NUMBER = "[0-9]+";
-    /** Paths that a command can name as they are. */
+    /** Paths that are safe to pass to a command without quoting. */
     public static final String PATH = "/[A-Za-z0-9/._-]*";
 
-    /** What can be started: the command, and what its values must look like. */
+    /** An action that users can run: its command template and the pattern that each parameter must match. */
     private record Action(Right right, String command, Map<String, String> values) {}
 
     private static final Map<String, Action> ACTIONS = Map.ofEntries(
@@ -49,7 +49,11 @@ public final class JobPages {
     private final Jobs jobs;
     private final Function<LoginSession, Html> repairs;
 
-    /** @param repairs what the masters do by themselves, for a user */
+    /**
+     * Creates the pages.
+     *
+     * @param repairs renders the automatic repairs section for a user
+     */
     public JobPages(Jobs jobs, Function<LoginSession, Html> repairs) {
         this.jobs = jobs;
         this.repairs = repairs;
@@ -87,7 +91,11 @@ public final class JobPages {
                         .when(visit.session().may(Right.REPAIR)), list));
     }
 
-    /** A form with one button. @param values names and values in turns */
+    /**
+     * Renders a single-button form.
+     *
+     * @param values alternating names and values
+     */
     public static Html button(String action, String text, String... values) {
         StringBuilder fields = new StringBuilder();
         for (int i = 0; i < values.length; i += 2) {

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 
-/** Runs commands of the shell, which go on when the page is closed, and keeps the last of them with their output. Safe for all threads. */
+/** Runs shell commands in the background and retains the most recent ones with their output. Thread-safe. */
 public final class Jobs {
     private static final int MOST_KEPT = 50;
     private static final int MOST_RUNNING = 4;
@@ -38,12 +38,16 @@ public final class Jobs {
     private final ExecutorService threads;
     private final ShellOptions options;
     private final Consumer<Job> ended;
-    /** Newest first. Guarded by this. */
+    /** Newest first. */
     @GuardedBy("this")
     private final Deque<Job> jobs = new ArrayDeque<>();
     private int last;
 
-    /** @param ended is told of each job that has ended */
+    /**
+     * Creates the job runner.
+     *
+     * @param onFinished called when a job finishes
+     */
     public Jobs(ServerBuilder server, List<ServerAddress> masters, Consumer<Job> ended) {
         this.environment = server.environment();
         this.channels = server.channels();
@@ -52,7 +56,12 @@ public final class Jobs {
         this.ended = ended;
     }
 
-    /** Starts a command. @param command with its flags, whose values have been checked @throws HttpException 503 if too many run */
+    /**
+     * Starts a command.
+     *
+     * @param command the command line, with flag values already validated
+     * @throws HttpException 503 if too many jobs are running
+     */
     public synchronized Job start(String command, String user) {
         if (jobs.stream().filter(job -> job.result().isEmpty()).count() >= MOST_RUNNING) {
             throw new HttpException(503, MOST_RUNNING + " jobs are already running; try again when one has finished");
@@ -65,9 +74,9 @@ public final class Jobs {
     }
 
     /**
-     * Runs a short command, and waits for its end.
+     * Runs a short command and waits for it to finish.
      *
-     * @throws HttpException with the last line of its output if it fails, or does not end soon
+     * @throws HttpException if it fails, with the last line of its output, or if it times out
      */
     public void finish(String command, String user) {
         Job job = start(command, user);
@@ -99,7 +108,7 @@ public final class Jobs {
         }
     }
 
-    /** The newest first. */
+    /** Returns all jobs, newest first. */
     public synchronized List<Job> all() {
         return List.copyOf(jobs);
     }

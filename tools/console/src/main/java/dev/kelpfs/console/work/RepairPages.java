@@ -15,9 +15,9 @@ import dev.kelpfs.wire.kelp.PostponeRepair;
 import java.io.IOException;
 import java.util.function.Supplier;
 
-/** What the masters repair by themselves, and what users change about that. */
+/** Shows the masters' automatic repairs and lets users control them. */
 public final class RepairPages {
-    /** A repair that is broken off does not begin again before. */
+    /** How long a canceled repair is postponed before it restarts. */
     private static final int PUT_OFF_SECONDS = 3600;
     private static final int MEBI_SHIFT = 20;
     private static final long MOST_MEBIBYTES = 1 << 20;
@@ -27,19 +27,23 @@ public final class RepairPages {
     private final Supplier<Health> health;
     private final Runnable changed;
 
-    /** @param changed is told that what {@code health} knows is out of date */
+    /**
+     * Creates the pages.
+     *
+     * @param changed called when the state behind {@code health} becomes stale
+     */
     public RepairPages(MasterRpc masters, Supplier<Health> health, Runnable changed) {
         this.masters = masters;
         this.health = health;
         this.changed = changed;
     }
 
-    /** The address that its forms are sent to. */
+    /** Returns the target page of the repair control forms. */
     public Page changes() {
         return Page.of("repairs-change", "", Right.REPAIR, this::change);
     }
 
-    /** A part of the page about repairs. */
+    /** Renders the automatic repairs section of the Repairs page. */
     public Html section(LoginSession session) {
         return RepairTable.of(health.get(), session.may(Right.REPAIR));
     }

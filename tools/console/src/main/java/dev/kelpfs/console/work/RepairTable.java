@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the leading master repairs by itself. Pure. */
+/** Renders the leader's automatic repairs. Has no side effects. */
 final class RepairTable {
     private static final int MEBI_SHIFT = 20;
 
@@ -36,7 +36,7 @@ final class RepairTable {
                         List.of("Status", "Description", "Progress", "-Actions"), rows, "No repairs needed."));
     }
 
-    /** How much there is to do, and how long that takes at the present speed. */
+    /** Renders the size of the backlog and the estimated time to clear it at the current rate. */
     private static Html left(Health health, List<RepairRow> repairs) {
         long waiting = health.repairs().stream().mapToLong(AutomaticRepair::getWaiting).sum();
         if (waiting == 0) return Html.NONE;

@@ -1,4 +1,4 @@
-/** Commands of the shell that the console runs for its users: {@link dev.kelpfs.console.work.Jobs}. */
+/** Shell commands that the console runs on behalf of users. Start at {@link dev.kelpfs.console.work.Jobs}. */
 @NullMarked
 package dev.kelpfs.console.work;
 

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 
-/** The sessions in a filer that is away at times. */
+/** Tests session storage with a filer that is sometimes unavailable. */
 class SessionFilesTest {
     private static final Instant BEGIN = Instant.parse("2026-12-01T08:00:00Z");
     private static final Instant LATER = BEGIN.plusSeconds(600);
@@ -32,7 +32,10 @@ class SessionFilesTest {
         return new Credentials("key", "token", "proof", renewal, LATER);
     }
 
-    /** Whoever used the console for a minute meanwhile was logged out as soon as the filer was back. */
+    /**
+     * Regression test: a user who used the console for a minute during the outage was logged out as soon as the filer
+     * returned.
+     */
     @Test
     void whoLoggedInWithoutTheFilerStaysWhenItIsBack() throws Exception {
         filer.isAway = true;
@@ -46,7 +49,7 @@ class SessionFilesTest {
         assertThat(files.find(SESSION.id())).contains(SESSION.usedAt(LATER));
     }
 
-    /** An identity provider takes each renewal once, so the next one must not get lost. */
+    /** A refresh token is single-use, so its replacement must not be lost. */
     @Test
     void aRequestThatBeganBeforeARenewalDoesNotTakeItBack() {
         files.add(SESSION);

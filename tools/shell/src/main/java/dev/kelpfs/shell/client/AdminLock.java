@@ -19,9 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The admin lock, which lets one shell at a time change the cluster: a lease of ten seconds from the leader. A separate
- * thread renews it until it is released. If it expires because this machine, the network or the master is slow, it is renewed
- * as soon as possible, and goes on if the master confirms that nobody else had it since. Safe for all threads.
+ * The admin lock, which allows only one shell at a time to change the cluster. It is a ten-second lease from the
+ * leader, renewed by a background thread until released. If the lease expires because this host, the network or the
+ * master is slow, it is renewed as soon as possible, and remains held if the master confirms that no other client
+ * acquired it in the meantime. Thread-safe.
  *
  * <p>Source: docs/protocol/master.md, Admin locks.
  */
@@ -33,13 +34,13 @@ public final class AdminLock implements AutoCloseable {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
     /**
-     * What must be left of the lease before a change to the cluster: time for the request to be carried out. An older lease may also be
-     * that of a master that leads no more, and the new leader knows no locks.
+     * Minimum lease time that must remain before a cluster change, so that the request can complete. An older lease may
+     * also come from a deposed leader, and a new leader knows nothing of existing locks.
      */
     private static final Duration STEP = Duration.ofSeconds(6);
-    /** How long a command waits for a renewal that is late. */
+    /** How long a command waits for a late renewal. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-    /** This half of the token stays the same as long as nobody else had the lock, if the master is one of Kelp. */
+    /** With a Kelp master, the upper half of the token stays the same until another client acquires the lock. */
     private static final int HOLD_SHIFT = 32;
 
     private final MasterRpc masters;
@@ -47,10 +48,9 @@ public final class AdminLock implements AutoCloseable {
     private final Ticker ticker;
     private final Sleeper pause;
 
-    /** Held during a renewal. Of two at the same time, the later response could be that of the older lease. */
+    /** Serializes renewals. With two in flight, the later response could carry the older lease. */
     private final ReentrantLock renewal = new ReentrantLock();
 
-    // Guarded by this.
     @GuardedBy("this")
     private @Nullable Lease lease;
     @GuardedBy("this")
@@ -59,11 +59,15 @@ public final class AdminLock implements AutoCloseable {
     private @Nullable Thread renewer;
     @GuardedBy("this")
     private String message = "";
-    /** Why the latest renewal failed; empty if it did not. */
+    /** Why the last renewal failed; empty if it succeeded. */
     @GuardedBy("this")
     private String problem = "";
 
-    /** The lease from the master. @param askedNanos time of the request; the ten seconds are counted from it, to be safe */
+    /**
+     * A lease granted by the master.
+     *
+     * @param requestedNanos when the request was sent; the ten seconds are conservatively counted from then
+     */
     private record Lease(long token, long sinceEpochNanos, long askedNanos) {
         boolean isValid(long nowNanos) {
             return nowNanos - askedNanos < LEASE.toNanos();
@@ -74,7 +78,11 @@ public final class AdminLock implements AutoCloseable {
         }
     }
 
-    /** @param clientName name that others see as the holder of the lock */
+    /**
+     * Creates the lock.
+     *
+     * @param clientName holder name shown to other clients
+     */
     public AdminLock(MasterRpc masters, String clientName, Ticker ticker, Sleeper pause) {
         this.masters = masters;
         this.clientName = clientName;
@@ -82,26 +90,26 @@ public final class AdminLock implements AutoCloseable {
         this.pause = pause;
     }
 
-    /** True while the lock is held for certain. */
+    /** Returns whether the lock is definitely held. */
     public synchronized boolean isHeld() {
         return lease != null && lease.isValid(ticker.nanos());
     }
 
-    /** True if the lock was acquired and then lost, not released. */
+    /** Returns whether the lock was acquired and then lost, as opposed to released. */
     public synchronized boolean isLost() {
         return lost || (lease != null && !isHeld());
     }
 
-    /** Why a command stops that has lost the lock, and what to do. */
+    /** Returns the error message, with advice, for a command that has lost the lock. */
     public synchronized String lossMessage() {
         return "the admin lock was lost: it was not renewed in time" + (problem.isEmpty() ? "" : " (" + problem + ")") + " and another client may have acquired it; run lock and retry the command";
     }
 
     /**
-     * Confirms before a change to the cluster that the lock is held, and for some seconds more. If the renewal is late, it is waited
-     * for.
+     * Confirms, before a cluster change, that the lock is held and will remain so for a few more seconds. Waits for a
+     * late renewal.
      *
-     * @return false if the lock is not held, or another client may have had it
+     * @return false if the lock is not held, or another client may have held it
      */
     public boolean confirm() {
         long startNanos = ticker.nanos();
@@ -123,16 +131,16 @@ public final class AdminLock implements AutoCloseable {
         return lease;
     }
 
-    /** Sets what the holder is doing, which those who wait can see. */
+    /** Sets the holder's current activity, which is shown to waiting clients. */
     public synchronized void setActivity(String what) {
         message = what;
     }
 
     /**
-     * Acquires the lock; waits while another shell holds it.
+     * Acquires the lock, waiting while another shell holds it.
      *
-     * @param tell gets a message when the holder changes, and when the lock is acquired after a wait
-     * @throws ServerCallException if no master can be asked
+     * @param onStatus receives a message when the holder changes, and when the lock is acquired after a wait
+     * @throws ServerCallException if no master is reachable
      */
     public void acquire(Consumer<String> tell) throws ServerCallException, InterruptedException {
         String lastTold = "";
@@ -156,7 +164,7 @@ public final class AdminLock implements AutoCloseable {
         startRenewing();
     }
 
-    /** The holder of the lock, as the master knows it. */
+    /** Returns the current lock holder according to the master. */
     public Optional<String> holder() throws ServerCallException {
         GetAdminLockStatusRequest question = GetAdminLockStatusRequest.newBuilder().setLockName(NAME).build();
         GetAdminLockStatusResponse status = masters.ask("lock status request", MasterRpc.SHORT, stub -> stub.getAdminLockStatus(question));
@@ -164,7 +172,7 @@ public final class AdminLock implements AutoCloseable {
         return Optional.of(status.getClientName() + (status.getMessage().isEmpty() ? "" : " (" + status.getMessage() + ")"));
     }
 
-    /** Asks for the lock, or for more time if it was held. */
+    /** Requests a new lease, or renews the current one. */
     private Lease request(boolean retryElsewhere) throws ServerCallException {
         LeaseAdminTokenRequest.Builder request = LeaseAdminTokenRequest.newBuilder().setLockName(NAME).setClientName(clientName);
         synchronized (this) {
@@ -198,11 +206,11 @@ public final class AdminLock implements AutoCloseable {
     }
 
     /**
-     * Renews the lease unless another thread does it.
+     * Renews the lease unless another thread is already doing so.
      *
      * @param before the lease to renew
-     * @param patience how long to wait for that thread
-     * @return false if no master answered
+     * @param timeout how long to wait for that thread
+     * @return false if no master responded
      */
     private boolean renew(Lease before, Duration patience) throws InterruptedException {
         if (!renewal.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS)) return true;
@@ -237,7 +245,7 @@ public final class AdminLock implements AutoCloseable {
                 return;
             }
         }
-        // Another shell may have changed the cluster in between.
+        // Another shell may have changed the cluster in the meantime.
         lose(before);
         giveBack(renewed);
     }
@@ -268,7 +276,7 @@ public final class AdminLock implements AutoCloseable {
         masters.askOnce("unlock", CALL_TIMEOUT, stub -> stub.releaseAdminToken(request));
     }
 
-    /** Stops the renewals and waits for a running one, whose new lease would otherwise replace the one to release. */
+    /** Stops renewals and waits for one in flight, whose new lease would otherwise replace the one being released. */
     private void stopRenewing() {
         Thread stopping;
         synchronized (this) {
@@ -284,7 +292,7 @@ public final class AdminLock implements AutoCloseable {
         }
     }
 
-    /** As {@link #release}; if no master answers, the lease ends by itself. */
+    /** Like {@link #release}, but if no master responds, leaves the lease to expire. */
     @Override
     public void close() {
         try {

@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The filer that the shell uses, and its current directory. It is looked up at the first use, so that the shell works
- * without a filer. Not thread-safe.
+ * The shell's filer and current directory. The filer is resolved on first use, so that the shell works without one. Not
+ * thread-safe.
  */
 public final class CurrentFiler implements AutoCloseable {
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(10);
@@ -34,9 +34,11 @@ public final class CurrentFiler implements AutoCloseable {
     private @Nullable ServerAddress address;
 
     /**
-     * @param given the filer to use; if empty, the masters are asked for one
-     * @param group of filers, when the masters are asked
-     * @param filers sends the first request, which shows whether the filer answers at all
+     * Creates the holder.
+     *
+     * @param given the filer to use; if empty, one is discovered through the masters
+     * @param group the filer group to discover in
+     * @param filers sends the initial request that checks whether the filer is reachable
      */
     public CurrentFiler(
             Optional<ServerAddress> given, MasterRpc masters, String group, ClientTls tls, dev.kelpfs.shell.client.FilerRpc filers) {
@@ -47,7 +49,11 @@ public final class CurrentFiler implements AutoCloseable {
         this.filers = filers;
     }
 
-    /** The client of the filer. Closed with the shell. @throws ServerCallException if no filer is known, or it does not answer */
+    /**
+     * Returns the filer client, which is closed with the shell.
+     *
+     * @throws ServerCallException if no filer is known or it does not respond
+     */
     public FilerClient client() throws ServerCallException {
         if (client == null) {
             requireNotSilent(address());
@@ -56,22 +62,24 @@ public final class CurrentFiler implements AutoCloseable {
         return client;
     }
 
-    /** A client of another filer, for the caller to close. */
+    /** Connects to another filer. The caller must close the client. */
     public FilerClient connect(ServerAddress filer) {
         return FilerClient.connect(FilerClientOptions.of(filer).withRetryTimeout(RETRY_TIMEOUT).withTls(tls));
     }
 
     /**
-     * The connected filers of the same cluster that have names of their own: of other groups, and those of this group that may lack its
-     * latest changes or have newer ones.
+     * Returns the cluster's connected filers that have a separate metadata store: those in other groups, and those in
+     * this group whose metadata may be behind or ahead of this filer's.
      *
-     * @param remembered what {@link MasterRpc#filers} returned; masters that remember none are asked who is connected
+     * @param remembered the result of {@link MasterRpc#filers}; if it is empty, the masters are queried for the
+     *     connected filers
      */
     public List<ServerAddress> others(List<KnownNames> remembered) throws ServerCallException {
         GetFilerConfigurationResponse own = filers.ask("configuration request", address(), MasterRpc.SHORT,
                 stub -> stub.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
         if (!remembered.isEmpty()) {
-            // Those of SeaweedFS do not tell their stores. They follow each other in a group, and no filer of Kelp need have their names.
+            // SeaweedFS filers do not report their store. They replicate from each other within a group, and no Kelp
+            // filer necessarily has their metadata.
             boolean isKelp = remembered.stream().anyMatch(names -> names.getFiler().getStore() == own.getSignature());
             return remembered.stream().filter(KnownNames::getServed).map(KnownNames::getFiler)
                     .filter(filer -> filer.getStore() == 0
@@ -88,18 +96,18 @@ public final class CurrentFiler implements AutoCloseable {
                 .map(node -> ServerAddress.parse(node.getAddress())).toList();
     }
 
-    /** The client would wait for a minute, as some requests take long. */
+    /** Fails fast on an unresponsive filer. The client would wait a minute, since some requests are slow. */
     private void requireNotSilent(ServerAddress filer) throws ServerCallException {
         try {
             filers.ask("configuration request", filer, MasterRpc.SHORT,
                     stub -> stub.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
         } catch (ServerCallException failed) {
-            // One that is starting refuses connections. The client tries again for a while.
+            // A filer that is still starting refuses connections; the client retries for a while.
             if (failed.code() != Status.Code.UNAVAILABLE) throw failed;
         }
     }
 
-    /** The address of the filer. */
+    /** Returns the filer's address. */
     public ServerAddress address() throws ServerCallException {
         if (address == null) address = given.isPresent() ? given.get() : known();
         return address;
@@ -112,7 +120,7 @@ public final class CurrentFiler implements AutoCloseable {
                         Status.Code.NOT_FOUND, null));
     }
 
-    /** The current directory, without a slash at the end. */
+    /** Returns the current directory, without a trailing slash. */
     public String directory() {
         return directory;
     }
@@ -121,7 +129,7 @@ public final class CurrentFiler implements AutoCloseable {
         directory = path;
     }
 
-    /** The absolute form of a path that may be relative to the current directory. */
+    /** Resolves a path against the current directory. */
     public String resolve(String path) {
         Deque<String> parts = new ArrayDeque<>();
         for (String part : (path.startsWith("/") ? path : directory + "/" + path).split("/")) {

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Sends gRPC requests to filers. Safe for all threads; every call blocks. */
+/** Sends gRPC requests to filers. Thread-safe; all calls block. */
 public final class FilerRpc {
     private final RpcChannels channels;
 
@@ -20,8 +20,8 @@ public final class FilerRpc {
     /**
      * Sends a request to one filer.
      *
-     * @param what names the request in messages
-     * @throws ServerCallException if it refuses or does not answer in time
+     * @param operation name of the request in error messages
+     * @throws ServerCallException if the filer rejects the request or times out
      */
     public <A> A ask(String what, ServerAddress filer, Duration longest, Function<SeaweedFilerBlockingStub, A> question)
             throws ServerCallException {

@@ -25,17 +25,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to the leader. Any master names the leader; if it changes, the client looks for the new one until its
- * time limit has passed. Safe for all threads; every call blocks.
+ * Sends requests to the leader master. Any master can report the leader; if leadership changes, the client looks for
+ * the new leader until its timeout expires. Thread-safe; all calls block.
  */
 public final class MasterRpc {
-    /** Timeout of calls that only read. */
+    /** Timeout for read-only calls. */
     public static final Duration SHORT = Duration.ofSeconds(10);
-    /** Timeout of calls in which the master works with volume servers. */
+    /** Timeout for calls in which the master drives work on volume servers. */
     public static final Duration LONG = Duration.ofHours(12);
 
     private static final Duration QUESTION = Duration.ofSeconds(3);
-    /** The master waits until a repair that it breaks off has ended. */
+    /** Timeout for repair changes; the master waits for a canceled repair to stop. */
     private static final Duration CHANGE = Duration.ofSeconds(30);
     private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(500);
 
@@ -45,10 +45,14 @@ public final class MasterRpc {
     private final Sleeper pause;
     private final Duration timeout;
 
-    /** Written by all threads; a stale value costs one attempt. */
+    /** Written by any thread; a stale value costs one extra attempt. */
     private volatile @Nullable ServerAddress leader;
 
-    /** @param timeout how long to look for a leader */
+    /**
+     * Creates a client.
+     *
+     * @param timeout how long to look for a leader
+     */
     public MasterRpc(List<ServerAddress> known, RpcChannels channels, Ticker ticker, Sleeper pause, Duration timeout) {
         this.known = List.copyOf(known);
         this.channels = channels;
@@ -57,12 +61,12 @@ public final class MasterRpc {
         this.timeout = timeout;
     }
 
-    /** The masters that were given at the start. */
+    /** Returns the masters that were configured at startup. */
     public List<ServerAddress> known() {
         return known;
     }
 
-    /** The current leader. */
+    /** Returns the current leader. */
     public ServerAddress leader() throws ServerCallException {
         ask("leader lookup", SHORT, MasterRpc::configuration);
         ServerAddress found = leader;
@@ -71,11 +75,11 @@ public final class MasterRpc {
     }
 
     /**
-     * Sends an idempotent request to the leader. Before a long one the leader must show that it answers at all.
+     * Sends an idempotent request to the leader. A long-running request is preceded by a liveness check.
      *
-     * @param what names the request in messages
-     * @param longest timeout of one attempt
-     * @throws ServerCallException if it refuses, or no leader is found
+     * @param operation name of the request in error messages
+     * @param callTimeout timeout per attempt
+     * @throws ServerCallException if the request is rejected or no leader is found
      */
     public <A> A ask(String what, Duration longest, Function<SeaweedBlockingStub, A> call) throws ServerCallException {
         long startNanos = ticker.nanos();
@@ -98,7 +102,7 @@ public final class MasterRpc {
         }
     }
 
-    /** Sends a request to the leader once, without looking for another one. */
+    /** Sends a request to the leader once, without failing over. */
     <A> A askOnce(String what, Duration longest, Function<SeaweedBlockingStub, A> call) throws ServerCallException {
         ServerAddress master = find().orElseThrow(() -> noLeader(null));
         try {
@@ -109,7 +113,7 @@ public final class MasterRpc {
         }
     }
 
-    /** Sends a request to one master, whether or not it leads. */
+    /** Sends a request to a specific master, leader or not. */
     public <A> A callMaster(String what, ServerAddress master, Duration longest, Function<SeaweedBlockingStub, A> call)
             throws ServerCallException {
         try {
@@ -120,8 +124,8 @@ public final class MasterRpc {
     }
 
     /**
-     * The problems that one master reports; the leader knows most of them. Empty for a master of SeaweedFS, which
-     * reports none.
+     * Returns the health report of one master; the leader's is the most complete. Empty for a SeaweedFS master, which
+     * has none.
      */
     public Optional<ClusterHealth> health(ServerAddress master) throws ServerCallException {
         try {
@@ -133,46 +137,49 @@ public final class MasterRpc {
         }
     }
 
-    /** The names that filers have served, also those that no filer serves now. Masters of SeaweedFS remember none. */
+    /**
+     * Returns the metadata stores that filers have served, including those that no filer serves now. SeaweedFS masters
+     * do not track them.
+     */
     public List<KnownNames> filers() throws ServerCallException {
         return health(leader()).map(ClusterHealth::getFilersList).orElse(List.of());
     }
 
     /**
-     * Tells the leader that the names of a filer do not come back.
+     * Tells the leader that a filer's metadata store is permanently gone.
      *
-     * @param filer HTTP address, {@code host:port}, or the signature of its store in hexadecimal
-     * @throws ServerCallException if they are not removed; the message says why
+     * @param filer HTTP address as {@code host:port}, or the hex signature of its store
+     * @throws ServerCallException if it is not removed; the message gives the reason
      */
     public void forgetFiler(String filer) throws ServerCallException {
         forget(ForgetServerRequest.newBuilder().setServer(filer).setIsFiler(true).build());
     }
 
     /**
-     * Tells the leader to remove a volume server that was taken away for good.
+     * Tells the leader to remove a decommissioned volume server.
      *
-     * @param server HTTP address, {@code host:port}
-     * @return number of volumes that it was known to have
-     * @throws ServerCallException if it is not removed; the message says why
+     * @param server HTTP address as {@code host:port}
+     * @return the number of volumes that it was known to hold
+     * @throws ServerCallException if it is not removed; the message gives the reason
      */
     public int forget(String server, boolean force) throws ServerCallException {
         return forget(ForgetServerRequest.newBuilder().setServer(server).setForce(force).build());
     }
 
     /**
-     * Tells the leader to give up the volumes that a server had and does not report any more.
+     * Tells the leader to drop the volumes that a server used to hold but no longer reports.
      *
-     * @return their number
+     * @return the number of volumes dropped
      */
     public int forgetMissing(String server) throws ServerCallException {
         return forget(ForgetServerRequest.newBuilder().setServer(server).setOnlyMissing(true).build());
     }
 
     /**
-     * Changes how the masters repair by themselves.
+     * Changes the masters' automatic repair settings.
      *
-     * @return what is in effect now, as a sentence
-     * @throws ServerCallException if nothing was changed; the message says why
+     * @return a sentence describing the settings now in effect
+     * @throws ServerCallException if nothing was changed; the message gives the reason
      */
     public String changeRepairs(ChangeRepairsRequest request) throws ServerCallException {
         ServerAddress master = leader();
@@ -205,7 +212,11 @@ public final class MasterRpc {
         return stub.getMasterConfiguration(GetMasterConfigurationRequest.getDefaultInstance());
     }
 
-    /** @throws ServerCallException if a master does not serve this user, because the others have the same rules */
+    /**
+     * Looks up the leader.
+     *
+     * @throws ServerCallException if a master denies access, since the others enforce the same rules
+     */
     private Optional<ServerAddress> find() throws ServerCallException {
         ServerAddress before = leader;
         if (before != null) return Optional.of(before);
@@ -213,7 +224,7 @@ public final class MasterRpc {
             try {
                 String named = once(master, QUESTION, MasterRpc::configuration).getLeader();
                 if (named.isEmpty()) continue;
-                // If the leader advertises another name than the one known here, the known one is used.
+                // If the leader advertises a different host name than the configured one, use the configured one.
                 ServerAddress found = ServerAddress.parse(named);
                 boolean only = known.size() == 1 && found.httpPort() == master.httpPort();
                 leader = only ? master : found;
@@ -223,7 +234,7 @@ public final class MasterRpc {
                 boolean isRefused = code == Status.Code.UNAUTHENTICATED || code == Status.Code.PERMISSION_DENIED;
                 if (isRefused) throw ServerCallException.of("leader lookup", "master " + master, failed);
             } catch (IllegalArgumentException next) {
-                // The other masters may know the leader.
+                // Another master may know the leader.
             }
         }
         return Optional.empty();

@@ -5,7 +5,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 
-/** A server refused a request, failed, or could not be reached. The message is for people. */
+/** Thrown when a server rejects a request, fails, or is unreachable. The message is meant for the user. */
 public final class ServerCallException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -16,7 +16,11 @@ public final class ServerCallException extends Exception {
         this.code = code;
     }
 
-    /** @param who the server, for the message */
+    /**
+     * Wraps a failed gRPC call.
+     *
+     * @param server description of the server, for the message
+     */
     public static ServerCallException of(String what, String who, StatusRuntimeException failed) {
         Status status = failed.getStatus();
         String said = switch (status.getCode()) {
@@ -32,7 +36,7 @@ public final class ServerCallException extends Exception {
         return status.getDescription() == null ? status.getCode().toString() : status.getDescription();
     }
 
-    /** Status code of the response. */
+    /** Returns the gRPC status code of the response. */
     public Status.Code code() {
         return code;
     }

@@ -2,13 +2,13 @@ package dev.kelpfs.shell.client;
 
 import java.time.Duration;
 
-/** Waits for a time. Passed in, so that tests need not wait. */
+/** Sleeps for a duration. Injected so that tests do not have to wait. */
 @FunctionalInterface
 public interface Sleeper {
-    /** Returns after this time. */
+    /** Blocks for the given duration. */
     void of(Duration time) throws InterruptedException;
 
-    /** Puts the thread to sleep. */
+    /** Returns a sleeper that really sleeps. */
     static Sleeper sleeping() {
         return time -> Thread.sleep(time.toMillis());
     }

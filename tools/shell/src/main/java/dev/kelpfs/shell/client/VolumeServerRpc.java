@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Sends gRPC requests to volume servers. Safe for all threads; every call blocks. */
+/** Sends gRPC requests to volume servers. Thread-safe; all calls block. */
 public final class VolumeServerRpc {
     private final RpcChannels channels;
 
@@ -20,10 +20,10 @@ public final class VolumeServerRpc {
     }
 
     /**
-     * Sends a request to one server. Before a long one the server must show that it answers at all.
+     * Sends a request to one server. A long-running request is preceded by a liveness check.
      *
-     * @param what names the request in messages
-     * @throws ServerCallException if it refuses or does not answer in time
+     * @param operation name of the request in error messages
+     * @throws ServerCallException if the server rejects the request or times out
      */
     public <A> A ask(
             String what, ServerAddress server, Duration longest, Function<VolumeServerBlockingStub, A> call)

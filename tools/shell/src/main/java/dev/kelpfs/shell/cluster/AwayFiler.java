@@ -8,16 +8,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A filer that is not connected. Its files still have data in the cluster.
+ * A disconnected filer whose files still have data in the cluster.
  *
- * @param filer {@code host:port} of its HTTP
- * @param group may be empty
- * @param isReplaced whether there is a filer at this address, which has other names: its store was changed, or lies on a disk that is not
- *     mounted
- * @param since when the leader at that time lost the connection, by its clock; empty if nobody saw that
+ * @param filer its HTTP address as {@code host:port}
+ * @param group its filer group; may be empty
+ * @param isReplaced whether a filer with different metadata now runs at this address, because the store was changed or
+ *     its disk is not mounted
+ * @param since when the leader at the time lost the connection, by its clock; empty if no leader observed it
  */
 public record AwayFiler(String filer, String group, boolean isReplaced, String since) {
-    /** Those of a list that serve their names no more. */
+    /** Returns the filers in the list whose metadata store is no longer served. */
     public static List<AwayFiler> of(List<KnownNames> known) {
         Set<String> connected = known.stream().filter(KnownNames::getServed).map(names -> http(names.getFiler().getAddress()))
                 .collect(Collectors.toSet());

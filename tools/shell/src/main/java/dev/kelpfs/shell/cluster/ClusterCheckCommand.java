@@ -17,18 +17,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** {@code cluster.check}. */
+/** The {@code cluster.check} command. */
 public final class ClusterCheckCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(CommandRun.FORM));
-    /** Filers write their logs to disks of this type. */
+    /** Disk type that filers write their logs to. */
     private static final String LOG_DISKS = "hdd";
 
     /**
      * The results of the check.
      *
      * @param volumeServers connected volume servers
-     * @param down volume servers that are not connected
-     * @param filersAway filers that are not connected
+     * @param down disconnected volume servers
+     * @param filersAway disconnected filers
      * @param problems all problems except failed pings
      */
     record Findings(
@@ -99,7 +99,7 @@ public final class ClusterCheckCommand implements ShellCommand {
         }
     }
 
-    /** Without a leader, prints what each of the given masters waits for. */
+    /** Prints what each configured master is waiting for when there is no leader. */
     private static void printWithoutLeader(CommandRun run, boolean json, ServerCallException failed) {
         MasterRpc masters = run.session().masters();
         List<String> problems = Health.ask(masters, masters.known()).problems();
@@ -111,7 +111,7 @@ public final class ClusterCheckCommand implements ShellCommand {
         }
     }
 
-    /** Problems with free slots for volumes. Pure. */
+    /** Returns the problems with volume slots. Has no side effects. */
     public static List<String> problems(ClusterTopology topology, boolean hasFilers) {
         List<String> problems = new ArrayList<>();
         if (topology.usage().isEmpty()) problems.add("no disks found: no volume servers are connected");

@@ -13,20 +13,28 @@ import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code cluster.filers}, which SeaweedFS does not have. */
+/** The {@code cluster.filers} command, a Kelp extension. */
 public final class ClusterFilersCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("compare", "", "compare the metadata of all filers under this directory"),
             Flag.text("forget", "", "evict this filer, by address or signature: other filers stop waiting for it, and it cannot" + " rejoin with stale metadata"), CommandRun.FORM));
     private static final int MOST_DIFFERENCES = 100;
     private static final long MILLIS_PER_SECOND = 1000;
-    /** A filer that is in step says so every second. */
+    /** A filer that is in sync reports so every second. */
     private static final long IN_STEP_MILLIS = 3 * MILLIS_PER_SECOND;
 
-    /** @param behindMillis how long ago it had everything that the other one had then; -1 for never */
+    /**
+     * Replication status with respect to one peer.
+     *
+     * @param behindMillis replication lag; -1 if it has never caught up
+     */
     record Following(String filer, long behindMillis, long applied, String problem) {}
 
-    /** @param error why it does not answer; empty if it does */
+    /**
+     * Replication status of one filer.
+     *
+     * @param error why it did not respond; empty if it did
+     */
     record Filer(String address, List<Following> follows, String error) {}
 
     record Compared(String filer, String other, List<Difference> differences) {}
@@ -97,16 +105,16 @@ public final class ClusterFilersCommand implements ShellCommand {
                 run.out().println(filer.address() + " evicted filer " + forgotten);
                 isKnown = true;
             } catch (ServerCallException refused) {
-                // One that came later never knew it, and an earlier try may have reached only some.
+                // A filer that joined later never knew it, and an earlier attempt may have reached only some filers.
                 if (refused.code() != Status.Code.NOT_FOUND) throw refused;
             }
         }
         try {
-            // They remember it, too, for the sake of its data.
+            // The masters track it too, to protect its data.
             run.session().masters().forgetFiler(forgotten);
             isKnown = true;
         } catch (ServerCallException unknown) {
-            // Those of SeaweedFS remember none.
+            // SeaweedFS masters do not track filers.
             if (unknown.code() != Status.Code.FAILED_PRECONDITION && unknown.code() != Status.Code.UNIMPLEMENTED) throw unknown;
         }
         if (!isKnown) throw new CommandException("unknown filer " + forgotten + "; it may already have been evicted");

@@ -8,7 +8,7 @@ import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.util.List;
 
-/** {@code cluster.forget}, which SeaweedFS does not have: its masters do not remember servers that are down. */
+/** The {@code cluster.forget} command, a Kelp extension: SeaweedFS masters do not track servers that are down. */
 public final class ClusterForgetCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("node", "", "volume server to remove, as host:port shown by cluster.ps"),

@@ -22,19 +22,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code cluster.ps}. */
+/** The {@code cluster.ps} command. */
 public final class ClusterPsCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.toggle("flags", false, "also show each server's startup flags; text output lists only non-default flags"),
             CommandRun.FORM));
 
-    /** @param version empty if the server does not answer; the error then says why */
+    /**
+     * A volume server.
+     *
+     * @param version empty if the server did not respond, in which case {@code error} gives the reason
+     */
     record Server(String dataCenter, String rack, String address, String version, String error) {}
 
     /**
-     * @param down volume servers that are not connected, as far as the leader says
-     * @param filersAway filers that are not connected
-     * @param flags of all servers, if they were asked for
+     * The command's output.
+     *
+     * @param down volume servers that the leader reports as disconnected
+     * @param filersAway disconnected filers
+     * @param flags the flags of all servers, if requested
      */
     record Processes(
             List<String> masters, String leader, List<Member> brokers, List<Member> s3, List<Member> filers,

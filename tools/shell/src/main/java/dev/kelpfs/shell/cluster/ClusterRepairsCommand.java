@@ -15,9 +15,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 
-/** {@code cluster.repairs}, which SeaweedFS does not have: its masters repair nothing by themselves. */
+/** The {@code cluster.repairs} command, a Kelp extension: SeaweedFS masters have no automatic repair. */
 public final class ClusterRepairsCommand implements ShellCommand {
-    /** The flags that change something; one at a time. */
+    /** The mutating flags; only one may be given at a time. */
     public static final Set<String> CHANGES = Set.of("pause", "resume", "first", "cancel", "MBps");
 
     private static final int MEBI_SHIFT = 20;
@@ -32,13 +32,14 @@ public final class ClusterRepairsCommand implements ShellCommand {
             CommandRun.FORM));
 
     /**
-     * What the masters repair by themselves.
+     * The state of the automatic repairs.
      *
-     * @param pausedSince when an administrator paused all repairs; empty if nobody did
-     * @param bytesPerSecond limit of each copy; 0 for that of the masters' flag
-     * @param waiting number of repairs that wait, of which the list has the first ones, and {@code waitingBytes} what they copy
-     * @param held why nothing is repaired now, by kind of repair
-     * @param stuck problems that need an administrator
+     * @param pausedSince when an administrator paused all repairs; empty if they are not paused
+     * @param bytesPerSecond rate limit per copy; 0 to use the masters' flag
+     * @param waiting number of pending repairs, of which only the first are listed; {@code waitingBytes} is their total
+     *     size
+     * @param held why repairs are on hold, per repair type
+     * @param stuck problems that require an administrator
      */
     record Repairs(
             String pausedSince, String pausedBy, long bytesPerSecond, long waiting, long waitingBytes, List<String> held,

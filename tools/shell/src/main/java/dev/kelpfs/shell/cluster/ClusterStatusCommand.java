@@ -12,7 +12,7 @@ import dev.kelpfs.shell.topology.EcRow;
 import dev.kelpfs.shell.topology.VolumeRow;
 import java.util.List;
 
-/** {@code cluster.status}. */
+/** The {@code cluster.status} command. */
 public final class ClusterStatusCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(CommandRun.FORM));
     private static final double MIB = 1 << 20;
@@ -38,11 +38,11 @@ public final class ClusterStatusCommand implements ShellCommand {
     }
 
     /**
-     * The totals.
+     * Cluster totals.
      *
-     * @param lockedBy empty if nobody has the lock
-     * @param copies of all plain volumes
-     * @param codedVolumes erasure-coded volumes
+     * @param lockedBy the lock holder; empty if the lock is free
+     * @param copies number of replicas of regular volumes
+     * @param codedVolumes number of erasure-coded volumes
      */
     private record Status(
             String lockedBy, long dataCenters, long racks, long servers, long volumes, long copies, long readOnlyCopies, long slots,

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Asks filers how far they have followed each other, and compares their names. */
+/** Queries filers for their replication status and compares their metadata. */
 final class FilerReplication {
     private static final long COMPARISON_HOURS = 24;
 
@@ -50,14 +50,17 @@ final class FilerReplication {
     }
 
     /**
-     * A directory that differs. @param entries at the first filer, and at the second; -1 if it is not there
+     * A directory that differs between two filers.
+     *
+     * @param entries entry count on the first filer, as {@code otherEntries} is on the second; -1 if the directory is
+     *     missing
      */
     record Difference(String directory, long entries, long otherEntries) {}
 
     /**
-     * Compares all directories below one, and that one itself.
+     * Compares a directory and all its subdirectories.
      *
-     * @param most how many differences are wanted
+     * @param limit maximum number of differences to return
      */
     List<Difference> compare(ServerAddress one, ServerAddress other, String directory, int most) throws ServerCallException {
         List<Difference> found = new ArrayList<>();
@@ -81,14 +84,17 @@ final class FilerReplication {
         return found;
     }
 
-    /** With NUL for the slash, paths sort in the order of a walk: a directory's contents come before what follows it. */
+    /**
+     * Replaces slashes with NUL so that paths sort in traversal order, with a directory's contents before its next
+     * sibling.
+     */
     private static byte[] sortKey(DirectoryDigest digest) {
         byte[] key = digest.getDirectoryBytes().toByteArray();
         for (int i = 0; i < key.length; i++) if (key[i] == '/') key[i] = 0;
         return key;
     }
 
-    /** The digests that one filer sends. */
+    /** The stream of digests from one filer. */
     private final class Digests {
         private final ServerAddress filer;
         private final Context.CancellableContext call = Context.current().withCancellation();

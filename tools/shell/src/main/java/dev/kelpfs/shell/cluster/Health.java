@@ -19,23 +19,27 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Problems that the masters report. Masters of SeaweedFS report none.
+ * Cluster health as reported by the masters. SeaweedFS masters report nothing.
  *
- * @param down volume servers that are down, as far as the leader lists them
- * @param filers filers that are away, with names that no other filer has completely
- * @param problems sentences, each with the remedy
- * @param repairs what the leader repairs by itself
- * @param instructions what administrators told it about that
- * @param versions of the masters that told them, by HTTP address
+ * @param down volume servers that are down, to the extent that the leader lists them
+ * @param filers offline filers whose metadata no other filer has in full
+ * @param problems problem descriptions, each with its remedy
+ * @param repairs the leader's automatic repairs
+ * @param instructions the repair settings made by administrators
+ * @param versions versions of the masters that reported one, keyed by HTTP address
  */
 public record Health(
         List<DownServer> down, List<AwayFiler> filers, List<String> problems, List<AutomaticRepair> repairs,
         RepairInstructions instructions, Map<String, String> versions) {
-    /** A few are normal under load; an idle master never has so many. */
+    /** A lag of a few entries is normal under load; an idle master never falls this far behind. */
     private static final long MANY_ENTRIES = 1000;
     private static final double MILLIS_PER_SECOND = 1e3;
 
-    /** @param since when the leader at that time lost the connection, by its clock */
+    /**
+     * A volume server that is down.
+     *
+     * @param since when the leader at the time lost the connection, by its clock
+     */
     public record DownServer(String server, String dataCenter, String rack, String since, int volumes) {
         private static DownServer of(dev.kelpfs.wire.kelp.DownServer server) {
             return new DownServer(server.getServer(), server.getDataCenter(), server.getRack(),
@@ -49,9 +53,9 @@ public record Health(
     }
 
     /**
-     * The answers of the masters.
+     * The masters' responses.
      *
-     * @param silent for masters that did not answer, the reason as a sentence
+     * @param unreachable the error message for each master that did not respond
      */
     record Responses(Map<ServerAddress, ClusterHealth> said, Map<ServerAddress, String> silent) {
         Optional<ClusterHealth> leader() {
@@ -59,7 +63,7 @@ public record Health(
         }
     }
 
-    /** Asks all masters of the cluster, and those that were given. */
+    /** Queries all cluster masters, plus the configured ones. */
     public static Health ask(MasterRpc masters) throws ServerCallException {
         return ask(masters, Members.withGivenMasters(masters));
     }
@@ -77,7 +81,7 @@ public record Health(
         return of(new Responses(said, silent));
     }
 
-    /** Pure. */
+    /** Derives the cluster health from the responses. Has no side effects. */
     static Health of(Responses answers) {
         List<String> problems = new ArrayList<>();
         problems.addAll(answers.silent.values());
@@ -104,12 +108,12 @@ public record Health(
                 conflict + ": the volume is read-only; keep the correct replica and delete the other (volume.delete" + " -keepFiles=false -node -volumeId)"));
         known.getIncompleteList().forEach(server -> problems.add(describe(server)));
         List<AwayFiler> filers = AwayFiler.of(known.getFilersList());
-        // Right after a change of the leader, they only connect again.
+        // Right after a leader change, filers are merely reconnecting.
         filers.stream().filter(filer -> !filer.since().isEmpty()).forEach(filer -> problems.add(filer + "; restart it, or if it is permanently gone, run cluster.forget -filer=" + filer.filer() + ". Until then, data that its files may reference is not deleted"));
         return new Health(down, filers, List.copyOf(problems), known.getRepairsList(), known.getRepairInstructions(), versions);
     }
 
-    /** That the masters repair nothing by themselves because somebody wanted it so; empty if they do. */
+    /** Returns the warning that an administrator has paused repairs, or empty if they are not paused. */
     private static Optional<String> pause(RepairInstructions instructions) {
         if (instructions.getPausedEpochSeconds() == 0) return Optional.empty();
         return Optional.of("repairs have been paused since " + Instant.ofEpochSecond(instructions.getPausedEpochSeconds()) + " by " + instructions.getPausedBy() + "; missing replicas are not being recreated, so another disk failure may cause data loss;" + " run cluster.repairs -resume");

@@ -15,14 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Members of the cluster other than volume servers. */
+/** Lists cluster members other than volume servers. */
 public final class Members {
     private Members() {}
 
     /**
-     * A process that keeps a stream to the master.
+     * A process that keeps a stream open to the master.
      *
-     * @param createdAt when it joined, as text; empty if it did not say
+     * @param createdAt when it joined, as text; empty if not reported
      */
     public record Member(String address, String version, String createdAt, String dataCenter, String rack) {
         static Member of(ClusterNode node) {
@@ -32,7 +32,11 @@ public final class Members {
         }
     }
 
-    /** @param type broker, s3 or filer */
+    /**
+     * Returns the members of one type.
+     *
+     * @param type broker, s3 or filer
+     */
     public static List<Member> of(MasterRpc masters, String type, String filerGroup) throws ServerCallException {
         ListClusterNodesRequest request =
                 ListClusterNodesRequest.newBuilder().setClientType(type).setFilerGroup(filerGroup).build();
@@ -40,7 +44,9 @@ public final class Members {
                 .getClusterNodesList().stream().map(Member::of).toList();
     }
 
-    /** Masters, filers, S3 gateways and volume servers that are connected. Those whose address cannot be read are left out. */
+    /**
+     * Returns all connected masters, filers, S3 gateways and volume servers, skipping those with an invalid address.
+     */
     public static List<ServerAddress> allServers(MasterRpc masters, ClusterTopology topology, String filerGroup)
             throws ServerCallException {
         List<ServerAddress> found = new ArrayList<>(masters(masters));
@@ -49,14 +55,14 @@ public final class Members {
         return List.copyOf(found);
     }
 
-    /** All masters, as the leader lists them; if it cannot, the given ones and the leader. */
+    /** Returns all masters as listed by the leader or, failing that, the configured masters and the leader. */
     public static List<ServerAddress> masters(MasterRpc masters) throws ServerCallException {
         ServerAddress leader = masters.leader();
         List<ServerAddress> found = new ArrayList<>(List.of(leader));
         try {
             masters.ask("listing masters", MasterRpc.SHORT,
                             stub -> stub.raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()))
-                    // The id contains the HTTP port, the address only the gRPC port.
+                    // The id contains the HTTP port; the address has only the gRPC port.
                     .getClusterServersList().forEach(server -> add(found, server.getId()));
         } catch (ServerCallException failed) {
             if (failed.code() != Status.Code.UNIMPLEMENTED && failed.code() != Status.Code.UNKNOWN) throw failed;
@@ -65,7 +71,10 @@ public final class Members {
         return List.copyOf(found);
     }
 
-    /** The same with the given masters added: one that waits to join is no member yet. */
+    /**
+     * Like {@link #masters}, but includes the configured masters, since one that is waiting to join is not a member
+     * yet.
+     */
     static List<ServerAddress> withGivenMasters(MasterRpc masters) throws ServerCallException {
         List<ServerAddress> found = new ArrayList<>(masters(masters));
         masters.known().forEach(master -> add(found, master.toString()));
@@ -75,8 +84,7 @@ public final class Members {
     private static void add(List<ServerAddress> found, String text) {
         try {
             ServerAddress address = ServerAddress.parse(text);
-            // A master can have several names: if one of two entries is a loopback address, equal ports mean the same
-            // master.
+            // A master can have several host names. If either address is loopback, equal ports mean the same master.
             boolean known = found.stream().anyMatch(other -> other.isSameServer(address)
                     || (other.httpPort() == address.httpPort() && (isLocal(other) || isLocal(address))));
             if (!known) found.add(address);

@@ -5,15 +5,15 @@ import java.util.Locale;
 /**
  * The result of one ping between two servers.
  *
- * @param roundTripNanos as the first server measured it; 0 if it failed
- * @param clockDeltaNanos how far the clock of the second server is ahead
+ * @param roundTripNanos as measured by the source server; 0 if the ping failed
+ * @param clockDeltaNanos how far the target's clock is ahead
  * @param error empty if the ping succeeded
  */
 record PingCheck(
         ServerKind fromKind, String from, ServerKind toKind, String to, long roundTripNanos, long clockDeltaNanos, String error) {
     private static final double NANOS_PER_MILLI = 1e6;
 
-    /** The times of a response, in nanoseconds since the epoch, each by the clock of the server that set it. */
+    /** The timestamps of a response in nanoseconds since the epoch, each from the clock of the server that set it. */
     record Times(long startNanos, long remoteNanos, long stopNanos) {}
 
     static PingCheck ok(ServerKind fromKind, String from, ServerKind toKind, String to, Times times) {

@@ -8,12 +8,16 @@ import dev.kelpfs.shell.command.ShellSession;
 import dev.kelpfs.wire.master.PingRequest;
 import java.util.function.Consumer;
 
-/** Makes servers ping each other. A failed ping is a result, not an exception. */
+/** Asks servers to ping each other. A failed ping is reported as a result, not thrown. */
 final class Pinger {
     private final ShellSession session;
     private final Consumer<PingCheck> tell;
 
-    /** @param tell gets the result of each ping */
+    /**
+     * Creates a pinger.
+     *
+     * @param onResult receives the result of each ping
+     */
     Pinger(ShellSession session, Consumer<PingCheck> tell) {
         this.session = session;
         this.tell = tell;

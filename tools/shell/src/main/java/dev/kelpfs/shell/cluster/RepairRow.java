@@ -6,15 +6,15 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A repair of one volume by the leading master, for people and programs.
+ * One volume repair by the leader, for text and JSON output.
  *
  * @param state {@code running}, {@code waiting}, {@code postponed}, {@code done}, {@code failed} or {@code cancelled}
- * @param first an administrator wants it before all others
- * @param text the problem and what is done about it, or how that ended
- * @param from source of the copy that is made, and {@code to} its target; empty if there is no copy, or more than one
- * @param bytes to be copied, and {@code copied} so far; 0 if that is not known
- * @param bytesPerSecond mean speed since it began; 0 if that is not known, as is {@code secondsLeft}
- * @param time when it ended, or until when it is postponed; empty for the others
+ * @param first whether an administrator has prioritized it
+ * @param text the problem and the action being taken, or its outcome
+ * @param from source of the copy, with {@code to} as its target; empty if there is no copy or more than one
+ * @param bytes total bytes to copy, of which {@code copied} are done; 0 if unknown
+ * @param bytesPerSecond average rate since the start; 0 if unknown, as is {@code secondsLeft}
+ * @param time when it finished, or until when it is postponed; otherwise empty
  */
 public record RepairRow(
         String state, long volume, boolean first, String text, String from, String to, long bytes, long copied, long bytesPerSecond,
@@ -39,7 +39,7 @@ public record RepairRow(
                 repair.getEpochSeconds() == 0 ? "" : Instant.ofEpochSecond(repair.getEpochSeconds()).toString());
     }
 
-    /** One line of a list. */
+    /** Formats a repair as one line of a list. */
     static String line(VolumeRepair repair) {
         RepairRow row = of(repair);
         String what = row.state + (row.first ? ", next" : "") + (row.time.isEmpty() ? "" : row.state.equals("postponed")

@@ -12,16 +12,16 @@ import java.util.List;
 /**
  * The flags that a server was started with.
  *
- * @param process the same for all servers of one process
- * @param command as in {@code server}; empty if another program has started it
- * @param flags without secrets, sorted by name
- * @param error why they are not known; empty if they are
+ * @param process process id, shared by all servers in one process
+ * @param command the subcommand, e.g. {@code server}; empty if the server is embedded in another application
+ * @param flags sorted by name, with secrets redacted
+ * @param error why the flags are unavailable; empty if they are available
  */
 public record ServerFlags(
         String server, String process, String command, String version, List<ProcessFlags.Value> flags, String error) {
     private static final Duration LONGEST = Duration.ofSeconds(3);
 
-    /** Waits for the answer, some seconds at most. */
+    /** Fetches a server's flags, waiting at most a few seconds. */
     public static ServerFlags ask(RpcChannels channels, ServerAddress server) {
         try {
             ProcessFlags told = ProcessFlags.ask(channels.to(server), LONGEST);

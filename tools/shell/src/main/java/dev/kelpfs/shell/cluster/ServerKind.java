@@ -1,6 +1,6 @@
 package dev.kelpfs.shell.cluster;
 
-/** Kinds of servers that ping and are pinged. */
+/** Server types that take part in pings. */
 enum ServerKind {
     MASTER("master", "master"),
     VOLUME_SERVER("volume server", "volumeServer"),
@@ -14,12 +14,12 @@ enum ServerKind {
         this.wireName = wireName;
     }
 
-    /** For people. */
+    /** Returns the display name. */
     String words() {
         return words;
     }
 
-    /** As a ping names the kind of its target. */
+    /** Returns the name used for the target type in a ping request. */
     String wireName() {
         return wireName;
     }

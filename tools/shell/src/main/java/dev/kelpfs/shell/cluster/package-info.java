@@ -1,4 +1,4 @@
-/** Commands that begin with {@code cluster.}, one file each. Source: docs/protocol/shell.md, Cluster commands. */
+/** The {@code cluster.} commands, one per file. Source: docs/protocol/shell.md, Cluster commands. */
 @NullMarked
 package dev.kelpfs.shell.cluster;
 

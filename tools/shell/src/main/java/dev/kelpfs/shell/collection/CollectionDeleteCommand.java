@@ -19,13 +19,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code collection.delete}. */
+/** The {@code collection.delete} command. */
 public final class CollectionDeleteCommand implements ShellCommand {
-    /** Attribute of a bucket whose objects can be locked. Source: docs/protocol/s3.md, Object lock. */
+    /** Attribute that marks a bucket with Object Lock enabled. Source: docs/protocol/s3.md, Object Lock. */
     private static final String LOCK = "Seaweed-X-Amz-Object-Lock-Enabled";
     private static final String UNNAMED = "_default_";
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
-    /** Number of checks; long enough for two heartbeats of every server. */
+    /** Number of polls; covers two heartbeats from every server. */
     private static final int LOOKS = 25;
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
@@ -72,7 +72,7 @@ public final class CollectionDeleteCommand implements ShellCommand {
         if (copies == 0 && !CollectionListCommand.names(masters).contains(collection)) {
             throw new CommandException("collection " + name + " not found; run collection.list to see the available collections");
         }
-        // If both flags are set, the older one wins, as scripts that set both expect.
+        // If both flags are set, the legacy one wins, as scripts that set both expect.
         boolean old = run.flags().isGiven("force");
         if (old) run.err().println("-force is a legacy alias for -apply");
         boolean apply = run.flags().isOn(old ? "force" : "apply");
@@ -92,7 +92,10 @@ public final class CollectionDeleteCommand implements ShellCommand {
         run.out().println("collection " + name + " is deleted");
     }
 
-    /** The data of a bucket is in the collection of its name; filers of other groups have buckets of their own. */
+    /**
+     * Checks that no filer has a bucket with this name. A bucket's data is in the collection of the same name, and
+     * filers in other groups have their own buckets.
+     */
     private static void requireNoBucket(CommandRun run, String collection) throws CommandException {
         if (collection.isEmpty()) return;
         CurrentFiler current = run.session().filer();

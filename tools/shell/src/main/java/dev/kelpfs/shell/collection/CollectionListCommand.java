@@ -10,7 +10,7 @@ import dev.kelpfs.shell.topology.ClusterTopology;
 import dev.kelpfs.wire.master.CollectionListRequest;
 import java.util.List;
 
-/** {@code collection.list}. */
+/** The {@code collection.list} command. */
 public final class CollectionListCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(CommandRun.FORM));
 
@@ -48,7 +48,7 @@ public final class CollectionListCommand implements ShellCommand {
         run.out().println("Total " + totals.size() + " collections.");
     }
 
-    /** Names of collections that have volumes of any kind. */
+    /** Returns the names of the collections that have regular or erasure-coded volumes. */
     public static List<String> names(MasterRpc masters) throws ServerCallException {
         CollectionListRequest request =
                 CollectionListRequest.newBuilder().setIncludeNormalVolumes(true).setIncludeEcVolumes(true).build();

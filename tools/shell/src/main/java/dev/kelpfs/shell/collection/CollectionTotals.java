@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Totals of each collection. Every volume counts once: each copy adds its size divided by the number of copies of the
- * replication. Pure. Source: docs/protocol/shell.md, Collection commands.
+ * Computes per-collection totals. Each volume counts once: every replica contributes its size divided by the replica
+ * count. Has no side effects. Source: docs/protocol/shell.md, Collection commands.
  */
 public final class CollectionTotals {
     private static final int DATA_SHARDS = 10;
 
-    /** One collection; counts of files include deleted ones. */
+    /** The totals of one collection; file counts include deleted files. */
     public record Total(String collection, long volumeCount, long size, long fileCount, long deletedBytes, long deletion) {
         @Override
         public String toString() {
@@ -25,7 +25,7 @@ public final class CollectionTotals {
         }
     }
 
-    /** Sums of fractions. */
+    /** Accumulates fractional sums. */
     private static final class Sum {
         final Set<Long> ids = new HashSet<>();
         double size;
@@ -43,7 +43,11 @@ public final class CollectionTotals {
 
     private CollectionTotals() {}
 
-    /** @param names all known collections, including those without a reported volume */
+    /**
+     * Computes the totals.
+     *
+     * @param names all known collections, including those without a reported volume
+     */
     public static List<Total> of(ClusterTopology topology, List<String> names) {
         CollectionTotals totals = new CollectionTotals();
         names.forEach(totals::sum);
@@ -62,7 +66,10 @@ public final class CollectionTotals {
         return list;
     }
 
-    /** Each server with shards reports the files of the whole volume, but only the deletions that it knows of. */
+    /**
+     * Adds the erasure-coded volumes. Each shard holder reports the file count of the whole volume, but only the
+     * deletions that it has seen.
+     */
     private void addCoded(ClusterTopology topology) {
         Map<Long, Long> mostFiles = new TreeMap<>();
         topology.ecVolumes().forEach(volume -> {

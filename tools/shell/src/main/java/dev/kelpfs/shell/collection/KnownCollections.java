@@ -5,14 +5,16 @@ import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import java.util.function.Predicate;
 
-/** Refuses names of collections that do not exist: a misspelt name would select no volume, and the command would do nothing. */
+/**
+ * Rejects unknown collection names; a typo would otherwise select no volumes and make the command silently do nothing.
+ */
 public final class KnownCollections {
     private KnownCollections() {}
 
     /**
-     * Asks the master whether a collection is selected.
+     * Checks with the master that at least one collection matches.
      *
-     * @param given what the user typed, for the message
+     * @param given the user's input, for the error message
      * @throws CommandException if no collection matches
      */
     public static void requireMatch(CommandRun run, String given, Predicate<String> matches) throws CommandException, ServerCallException {

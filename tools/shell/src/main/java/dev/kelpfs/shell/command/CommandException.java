@@ -1,6 +1,6 @@
 package dev.kelpfs.shell.command;
 
-/** A command failed. The message is for the user: the expected and the actual value, and what to do. */
+/** Thrown when a command fails. The message is meant for the user: the expected and actual values, and what to do. */
 public final class CommandException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -7,22 +7,22 @@ import java.io.PrintStream;
 import java.util.List;
 
 /**
- * One call of a command.
+ * One invocation of a command.
  *
- * @param arguments what follows the flags
- * @param out for its result
- * @param err for all other messages
+ * @param arguments the positional arguments after the flags
+ * @param out stream for the result
+ * @param err stream for all other messages
  */
 public record CommandRun(
         FlagValues flags, List<String> arguments, ShellSession session, PrintStream out, PrintStream err) {
-    /** The flag for the output form, for commands that list something. */
+    /** The output format flag of listing commands. */
     public static final Flag FORM = Flag.text("o", "text", "output format: text or json");
 
     public CommandRun {
         arguments = List.copyOf(arguments);
     }
 
-    /** True if the output is to be JSON; for commands with the flag {@link #FORM}. */
+    /** Returns whether JSON output was requested; for commands that have the {@link #FORMAT} flag. */
     public boolean wantsJson() throws CommandException {
         String form = flags.text(FORM.name());
         return switch (form) {
@@ -32,52 +32,52 @@ public record CommandRun(
         };
     }
 
-    /** Prints a value, made of records and lists, as JSON on one line. */
+    /** Prints a value composed of records and lists as one line of JSON. */
     public void json(Object value) {
         out.println(ResultJson.of(value));
     }
 
     /**
-     * Begins to show the progress of some work; in a file or pipe as JSON with {@code -o=json}.
+     * Starts a progress display, which prints JSON to a file or pipe with {@code -o=json}.
      *
-     * @param things what is counted, as in "files"; empty if only bytes are
+     * @param unit what is counted, e.g. "files"; empty to count only bytes
      */
     public Progress progress(String what, String things) {
         return session.progress().start(what, things, isForProgram());
     }
 
-    /** True with {@code -o=json}, also for commands that may not have that flag. */
+    /** Returns whether {@code -o=json} was given; safe for commands without that flag. */
     public boolean isForProgram() {
         return flags.isGiven(FORM.name()) && flags.text(FORM.name()).equals("json");
     }
 
-    /** Refuses arguments after the flags. */
+    /** Rejects positional arguments. */
     public void refuseArguments() throws CommandException {
         if (!arguments.isEmpty()) throw new CommandException("unexpected arguments \"" + String.join(" ", arguments) + "\"; this command takes only flags");
     }
 
-    /** The value of a flag that must not be empty. */
+    /** Returns the value of a required flag. */
     public String required(String flag) throws CommandException {
         String text = flags.text(flag);
         if (text.isEmpty()) throw new CommandException("-" + flag + " is required");
         return text;
     }
 
-    /** Throws unless the lock is held; for commands that change the cluster only with some flag. */
+    /** Throws unless the lock is held; for commands that change the cluster only with certain flags. */
     public void requireLock() throws CommandException {
         if (holdsLock()) return;
         throw new CommandException(session.lock().isLost() ? lockLost()
                 : "changing the cluster requires the admin lock; run lock first");
     }
 
-    /** The message of a command that stopped between two steps. */
+    /** Returns the error message for a command that lost the lock between two steps. */
     public String lockLost() {
         return session.lock().lossMessage();
     }
 
     /**
-     * False once the lock is lost. A command with many steps checks this between them, because another administrator
-     * may then change the cluster. Waits while the lock is renewed late.
+     * Returns whether the lock is still held, waiting for a late renewal. Multi-step commands check this between steps,
+     * because once the lock is lost another administrator may change the cluster.
      */
     public boolean holdsLock() {
         return session.lock().confirm();

@@ -8,11 +8,16 @@ import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The result of a command as JSON, for programs. Pure. */
+/** Serializes command results as JSON. Has no side effects. */
 final class ResultJson {
     private ResultJson() {}
 
-    /** @param value made of records, maps, collections, numbers and truth values; all else becomes a string by its {@code toString} */
+    /**
+     * Serializes a value.
+     *
+     * @param value composed of records, maps, collections, numbers and booleans; anything else is converted with
+     *     {@code toString}
+     */
     static String of(@Nullable Object value) {
         return switch (value) {
             case null -> "null";

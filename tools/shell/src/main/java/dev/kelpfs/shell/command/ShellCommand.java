@@ -4,33 +4,33 @@ import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.shell.client.ServerCallException;
 import java.io.IOException;
 
-/** One command of the shell. Implementations hold no state. */
+/** A shell command. Implementations are stateless. */
 public interface ShellCommand {
-    /** Name, such as {@code volume.list}. */
+    /** Returns the command name, such as {@code volume.list}. */
     String name();
 
-    /** One line for the list of commands. */
+    /** Returns a one-line summary for the command list. */
     String summary();
 
-    /** Text of its help page: what it does, and an example. */
+    /** Returns the help text: what the command does, and an example. */
     String description();
 
     default FlagTable flags() {
         return FlagTable.NONE;
     }
 
-    /** True if it changes the cluster, so that it needs the admin lock. */
+    /** Returns whether the command changes the cluster and therefore requires the admin lock. */
     default boolean needsLock() {
         return false;
     }
 
     /**
-     * Runs the command; returns when what it reports as done has taken effect.
+     * Runs the command. Returns only once the reported changes have taken effect.
      *
-     * @throws CommandException if it fails, in whole or in part
-     * @throws ServerCallException if a server refuses or does not answer
-     * @throws IOException if a filer refuses or does not answer, or a file of this machine cannot be used
-     * @throws InterruptedException if the shell is told to end
+     * @throws CommandException if the command fails, fully or partially
+     * @throws ServerCallException if a server rejects a request or is unreachable
+     * @throws IOException if a filer rejects a request or is unreachable, or a local file cannot be accessed
+     * @throws InterruptedException if the shell is shutting down
      */
     void run(CommandRun run) throws CommandException, ServerCallException, IOException, InterruptedException;
 }

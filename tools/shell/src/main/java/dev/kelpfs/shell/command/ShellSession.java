@@ -15,15 +15,15 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * State that all commands of one shell share.
+ * State shared by all commands in one shell.
  *
- * @param filerGroup name of the group of filers, for commands that list them
- * @param filer the one that commands for files with names work on
- * @param pause how commands wait
- * @param progress shows how far long commands are
- * @param random cryptographically strong, safe for all threads
- * @param notifications reads the queues of {@code notification.toml}
- * @param user who types the commands, for others: name and machine
+ * @param filerGroup filer group name, for commands that list filers
+ * @param filer the filer that file system commands operate on
+ * @param pause used by commands to wait
+ * @param progress displays the progress of long-running commands
+ * @param random cryptographically strong and thread-safe
+ * @param notifications loads the queues from {@code notification.toml}
+ * @param user the operator's name and host, as shown to others
  */
 public record ShellSession(
         MasterRpc masters, VolumeServerRpc volumeServers, FilerRpc filers, AdminLock lock, String filerGroup, Sleeper pause,

@@ -6,9 +6,9 @@ import dev.kelpfs.shell.client.ServerCallException;
 import java.io.IOException;
 import java.util.List;
 
-/** A command of a few lines, for families of similar ones. */
+/** A command defined inline, for families of short, similar commands. */
 public record SimpleCommand(String name, String summary, String description, List<Flag> list, Body body) implements ShellCommand {
-    /** What the command does; see {@link ShellCommand#run}. */
+    /** The command's implementation; see {@link ShellCommand#run}. */
     @FunctionalInterface
     public interface Body {
         void run(CommandRun run) throws CommandException, ServerCallException, IOException, InterruptedException;

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The commands {@code console.session.*}. */
+/** The {@code console.session.*} commands. */
 public final class ConsoleCommands {
     private static final Flag ID = Flag.text("id", "", "session id, as shown by console.session.list");
     private static final Flag USER = Flag.text("user", "", "end all sessions of this user");
@@ -22,7 +22,7 @@ public final class ConsoleCommands {
 
     private ConsoleCommands() {}
 
-    /** A session for people and programs. */
+    /** A session, for text and JSON output. */
     private record Shown(String id, String user, String way, Instant started, Instant used, Instant ends, String address, String browser) {
         static Shown of(ConsoleSession session) {
             return new Shown(session.id(), session.user(), session.way(), session.started(), session.used(), session.ends(),

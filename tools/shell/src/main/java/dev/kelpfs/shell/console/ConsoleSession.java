@@ -14,35 +14,41 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Somebody who is logged in at the console. The filer keeps each as a file below {@link #DIRECTORY}, so that all consoles know it. Without
- * the file the session has ended. Nothing in it lets anybody in.
+ * A console login session. The filer stores each one as a file under {@link #DIRECTORY}, so that all consoles share it;
+ * deleting the file ends the session. The file contains nothing that grants access.
  *
- * @param id name of the file, made of hashes of the user and of the browser's cookie
- * @param user for people
- * @param way how the user came in: an access key id, {@code link}, {@code password}, or the name of an identity provider
- * @param used when the browser asked last, to the minute
- * @param ends when it ends though it is used
+ * @param id the file name, derived from hashes of the user and the browser's cookie
+ * @param user display name
+ * @param loginMethod how the user logged in: an access key id, {@code link}, {@code password}, or an identity
+ *     provider's name
+ * @param used time of the last request, accurate to a minute
+ * @param ends when the session expires regardless of activity
  */
 public record ConsoleSession(
         String id, String user, String way, Instant started, Instant used, Instant ends, Origin origin, Credentials credentials) {
-    /** Not below {@code /etc/iam}, where gateways read everything again after a change. */
+    /** Not under {@code /etc/iam}, where any change makes gateways reload everything. */
     public static final EntryPath DIRECTORY = EntryPath.parse("/etc/s3/console-sessions");
     public static final Duration LONGEST = Duration.ofHours(12);
     public static final Duration LONGEST_UNUSED = Duration.ofHours(1);
     private static final int FILE_MODE = 0600;
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** Where a browser is. @param browser such as {@code Firefox on Linux} */
+    /**
+     * The client of a session.
+     *
+     * @param browser a name such as {@code Firefox on Linux}
+     */
     public record Origin(String address, String browser) {}
 
     /**
-     * With these the console acts for the user.
+     * The credentials that the console uses on the user's behalf.
      *
-     * @param accessKey id of a key, without its secret
-     * @param token of a session of STS, which is worth nothing without the key of the servers; empty for a key of a user
-     * @param proof what the cookie of the browser and the secret of the key make together
-     * @param renewal with which the identity provider is asked again, encrypted by the cookie; empty if it cannot be
-     * @param validUntil when the provider has to be asked
+     * @param accessKey the access key id, without its secret
+     * @param token STS session token, useless without the servers' key; empty for a user's long-term key
+     * @param proof derived from the browser's cookie and the key's secret
+     * @param renewal the identity provider's refresh token, encrypted with the cookie; empty if the login cannot be
+     *     renewed
+     * @param validUntil when the login must be renewed with the provider
      */
     public record Credentials(String accessKey, String token, String proof, String renewal, Instant validUntil) {}
 
@@ -58,7 +64,7 @@ public record ConsoleSession(
         return new ConsoleSession(id, user, way, started, used, ends, origin, changed);
     }
 
-    /** Its file, which the filer deletes at the latest possible end. */
+    /** Returns the session's file, with a TTL equal to the maximum session lifetime. */
     public Entry file() {
         ByteString text = ByteString.copyFromUtf8(JsonObject.of(json -> json.put("user", user).put("way", way)
                 .put("started", started.toString()).put("used", used.toString()).put("ends", ends.toString())
@@ -70,7 +76,7 @@ public record ConsoleSession(
                 .setMime("application/json").setFileSize(text.size())).build();
     }
 
-    /** Reads a file; empty if it is none of a session. */
+    /** Parses a session file; returns empty if the file is not a valid session. */
     public static Optional<ConsoleSession> read(Entry file) {
         try {
             JsonNode json = JSON.readTree(file.getContent().toStringUtf8());

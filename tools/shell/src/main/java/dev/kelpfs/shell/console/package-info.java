@@ -1,4 +1,7 @@
-/** Who is logged in at the console: {@link dev.kelpfs.shell.console.ConsoleSession} is what the filer keeps, for all consoles. */
+/**
+ * Console login sessions. {@link dev.kelpfs.shell.console.ConsoleSession} is the record that the filer stores for all
+ * consoles.
+ */
 @NullMarked
 package dev.kelpfs.shell.console;
 

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** {@code ec.balance}. */
+/** The {@code ec.balance} command. */
 public final class EcBalanceCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeIds", "", "comma-separated ids of the volumes to balance"),
@@ -31,7 +31,7 @@ public final class EcBalanceCommand implements ShellCommand {
             Flag.text("diskType", "", "disk type for shards"),
             CommandRun.FORM));
 
-    /** The planned steps for a volume, a sentence each. */
+    /** The planned steps for one volume, one sentence each. */
     private record Row(long volume, List<String> steps) {}
 
     @Override
@@ -82,7 +82,7 @@ public final class EcBalanceCommand implements ShellCommand {
         }
     }
 
-    /** Leaves out volumes for which something would be done in other data centers, too. */
+    /** Filters out volumes whose plan also involves other data centers. */
     private static List<ShardBalance.Steps> within(String dataCenter, EcCluster cluster, List<ShardBalance.Steps> plan)
             throws CommandException {
         if (dataCenter.isEmpty()) return plan;

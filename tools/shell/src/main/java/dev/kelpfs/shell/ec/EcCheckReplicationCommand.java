@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** {@code ec.check.replication}. */
+/** The {@code ec.check.replication} command. */
 public final class EcCheckReplicationCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeIds", "", "comma-separated ids of the volumes to check"),
@@ -44,9 +44,9 @@ public final class EcCheckReplicationCommand implements ShellCommand {
     }
 
     /**
-     * A volume as it is printed.
+     * One volume in the output.
      *
-     * @param shards servers by shard
+     * @param shards the servers holding each shard
      */
     private record Row(long volume, String collection, List<Integer> missing, List<Integer> surplus, Map<Integer, List<String>> shards) {
         static Row of(VolumeShards volume) {

@@ -31,34 +31,35 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Helpers of the commands for erasure-coded volumes. */
+/** Shared code of the erasure coding commands. */
 final class EcCommands {
-    /** Default number of volumes that are processed in parallel. */
+    /** Default number of volumes to process in parallel. */
     static final int PARALLEL = 10;
 
-    /** The value of {@code -collection} for all of them. */
+    /** The {@code -collection} value that selects all collections. */
     static final String EACH_COLLECTION = "EACH_COLLECTION";
 
-    /** What a flag for {@link #collections} selects. */
+    /** Help text for flags parsed by {@link #collections}. */
     static final String MATCHING =
             "volumes in collections that match this regular expression;" + " use _default for the unnamed collection";
 
-    /** Why flags that place shards have no effect. */
+    /** Explains why shard placement flags have no effect. */
     static final String SPREAD = "shards are always spread as widely as possible across data centers, racks and servers";
 
     private static final int MAX_CONCURRENT = 1_000;
 
     private EcCommands() {}
 
-    /** Whether a volume is on a disk of a type; disks without one are hard disks. */
+    /** Returns whether a volume is on the given disk type; an empty type means hdd. */
     static boolean isOn(VolumeInformationMessage volume, String diskType) {
         return diskType.equals(volume.getDiskType().isEmpty() ? "hdd" : volume.getDiskType());
     }
 
     /**
-     * Servers choose the disk of a shard themselves, so a type can be asked for only where all disks are of that type.
+     * Validates {@code -diskType}. Servers choose the disk for a shard themselves, so a type can be requested only if
+     * all disks are of that type.
      *
-     * @throws CommandException if {@code -diskType} asks for something else
+     * @throws CommandException if {@code -diskType} requests anything else
      */
     static void requireDiskType(CommandRun run) throws CommandException, ServerCallException {
         String wanted = run.flags().text("diskType");
@@ -71,7 +72,7 @@ final class EcCommands {
         throw new CommandException("cannot honor -diskType=" + wanted + ": the cluster has disk types " + types + ", and each server chooses the disk itself; omit the flag");
     }
 
-    /** A query to servers. */
+    /** A query against the cluster. */
     interface Question<T> {
         T ask() throws StepFailedException;
     }
@@ -84,7 +85,7 @@ final class EcCommands {
         }
     }
 
-    /** Whether the command applies its changes; fails if the shell does not have the lock. */
+    /** Returns whether the command should apply its changes; if so, fails unless the shell holds the lock. */
     static boolean applies(CommandRun run) throws CommandException {
         boolean applies = run.flags().isOn("apply") || run.flags().isOn("force");
         if (applies) run.requireLock();
@@ -96,7 +97,10 @@ final class EcCommands {
         void on(T volume) throws StepFailedException, InterruptedException;
     }
 
-    /** What operations need; it remembers the ratios of volumes, so that looking at the cluster again is cheap. */
+    /**
+     * Creates the context for operations. It caches the volumes' shard ratios, so that refreshing the cluster view is
+     * cheap.
+     */
     static EcContext context(CommandRun run) {
         ShardRatios ratios = new ReportedRatios(run.session().channels());
         return new EcContext(
@@ -104,7 +108,7 @@ final class EcCommands {
                 step -> (run.isForProgram() ? run.err() : run.out()).println(step));
     }
 
-    /** The cluster as the master knows it now. */
+    /** Returns the master's current view of the cluster. */
     static EcCluster cluster(CommandRun run) throws StepFailedException {
         return cluster(run, new ReportedRatios(run.session().channels()));
     }
@@ -117,7 +121,7 @@ final class EcCommands {
         }
     }
 
-    /** Volumes in the collection that {@code -collection} names. */
+    /** Returns a filter for volumes in the collection given by {@code -collection}. */
     static Predicate<VolumeShards> inCollection(CommandRun run) throws CommandException, ServerCallException {
         String given = run.flags().text("collection");
         if (given.equals(EACH_COLLECTION)) return volume -> true;
@@ -126,7 +130,7 @@ final class EcCommands {
         return volume -> volume.collection().text().equals(name);
     }
 
-    /** Names of collections in which a regular expression is found. */
+    /** Returns a filter for collection names that contain a match of the regular expression. */
     static Predicate<String> collections(String expression) throws CommandException {
         if (expression.isEmpty() || expression.equals("_default")) return String::isEmpty;
         try {
@@ -136,7 +140,10 @@ final class EcCommands {
         }
     }
 
-    /** The volumes that a flag names, or all; those it names must be erasure-coded. */
+    /**
+     * Returns a filter for the volumes listed in a flag, or for all volumes if it is empty. Listed volumes must be
+     * erasure-coded.
+     */
     static Predicate<VolumeShards> selected(String flag, CommandRun run, EcCluster cluster) throws CommandException {
         Set<VolumeId> ids = new HashSet<>();
         for (long id : VolumeIdFlags.list(run.flags().text(flag))) {
@@ -147,15 +154,19 @@ final class EcCommands {
         return volume -> ids.isEmpty() || ids.contains(volume.id());
     }
 
-    /** What became of a volume, for programs. @param text why it failed */
+    /**
+     * The outcome for one volume, for JSON output.
+     *
+     * @param text the failure reason
+     */
     private record Result(long volume, boolean done, String text) {}
 
     /**
-     * Runs an operation on each volume, several in parallel, and shows how many are done. A failure does not stop the others.
+     * Runs an operation on each volume in parallel and shows progress. A failure does not stop the other volumes.
      *
-     * @param what names the operation, as in "encoding"
-     * @param id of a volume
-     * @throws CommandException that names each failure
+     * @param label name of the operation, e.g. "encoding"
+     * @param id extracts a volume's id
+     * @throws CommandException listing every failure
      */
     static <T> void eachVolume(
             CommandRun run, String what, List<T> volumes, Function<T, VolumeId> id, long parallel, Operation<T> operation)
@@ -179,9 +190,9 @@ final class EcCommands {
     }
 
     /**
-     * Runs an operation on each of several things in parallel. A failure does not stop the others.
+     * Runs an operation on each item in parallel. A failure does not stop the other items.
      *
-     * @throws CommandException that names each failure
+     * @throws CommandException listing every failure
      */
     static <T> void each(List<T> volumes, long parallel, Operation<T> operation) throws CommandException, InterruptedException {
         Semaphore running = new Semaphore(Math.clamp(parallel, 1, MAX_CONCURRENT));

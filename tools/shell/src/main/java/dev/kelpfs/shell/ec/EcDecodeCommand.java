@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** {@code ec.decode}. */
+/** The {@code ec.decode} command. */
 public final class EcDecodeCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeId", "", "id of the volume to decode"),
@@ -28,7 +28,11 @@ public final class EcDecodeCommand implements ShellCommand {
             Flag.text("diskType", "", "disk type for the decoded volume"),
             CommandRun.FORM));
 
-    /** A volume that would be decoded. @param shards the servers that have them */
+    /**
+     * A volume that would be decoded.
+     *
+     * @param shards the servers that hold its shards
+     */
     private record Row(long volume, List<String> shards) {}
 
     @Override
@@ -82,7 +86,7 @@ public final class EcDecodeCommand implements ShellCommand {
     }
 
     private static List<VolumeId> selected(CommandRun run, EcContext context) throws CommandException {
-        // Without any flag a whole cluster would be decoded by a slip.
+        // Require the flag, so that a whole cluster cannot be decoded by accident.
         Predicate<String> collections = EcCommands.collections(run.required("collection"));
         EcCluster cluster = EcCommands.require(context.master()::cluster);
         List<VolumeId> ids = cluster.coded().values().stream()

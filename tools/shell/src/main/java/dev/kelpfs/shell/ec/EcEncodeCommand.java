@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** {@code ec.encode}. */
+/** The {@code ec.encode} command. */
 public final class EcEncodeCommand implements ShellCommand {
     private static final String ONE_BY_ONE = "volumes are encoded one at a time, because each one loads its server's disk";
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
@@ -71,7 +71,7 @@ public final class EcEncodeCommand implements ShellCommand {
         return FLAGS;
     }
 
-    /** A planned encoding as it is printed. */
+    /** One planned encoding in the output. */
     private record Row(long volume, String ratio, int servers, FaultTolerance survives, FaultTolerance copiesSurvive, String text) {
         static Row of(EncodingPlan plan) {
             return new Row(plan.result().id().value(), plan.result().ratio().toString(), plan.result().shards().size(), plan.after(),
@@ -97,7 +97,7 @@ public final class EcEncodeCommand implements ShellCommand {
                 .map(id -> EncodingPlan.of(cluster, id, ratio)).toList();
         if (apply) {
             if (!run.flags().isOn("force")) refuseFragile(plans);
-            // One after another: each needs the disk of its server and the free room that the others take.
+            // One at a time: each encoding loads its server's disk and competes for the same free space.
             List<VolumeId> volumes = ids.stream().map(id -> new VolumeId((int) (long) id)).toList();
             EcCommands.eachVolume(run, "encoding", volumes, id -> id, 1, id -> new VolumeEncoding(context, id, ratio).run());
         } else if (json) {
@@ -138,7 +138,7 @@ public final class EcEncodeCommand implements ShellCommand {
             throw new CommandException("-collection, -fullPercent or -quietFor: " + wrong.getMessage());
         }
         long limitBytes = ClusterTopology.response(run.session().masters()).getVolumeSizeLimitMb() << 20;
-        // By the clock of the master, as volumes are dated by servers.
+        // Use the master's clock, because volume timestamps come from the servers.
         long nanos = run.session().masters().ask("ping", MasterRpc.SHORT, stub -> stub.ping(PingRequest.getDefaultInstance()))
                 .getStartTimeNs();
         long now = Duration.ofNanos(nanos).toSeconds();

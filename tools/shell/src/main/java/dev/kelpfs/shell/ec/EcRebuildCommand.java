@@ -11,7 +11,7 @@ import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.util.List;
 
-/** {@code ec.rebuild}. */
+/** The {@code ec.rebuild} command. */
 public final class EcRebuildCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeIds", "", "comma-separated ids of the volumes to rebuild"),
@@ -22,7 +22,7 @@ public final class EcRebuildCommand implements ShellCommand {
             Flag.text("diskType", "", "disk type for shards"),
             CommandRun.FORM));
 
-    /** A volume that lacks shards. */
+    /** A volume with missing shards. */
     private record Row(long volume, int missing, boolean readable) {}
 
     @Override

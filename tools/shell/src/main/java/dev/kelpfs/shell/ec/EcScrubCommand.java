@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** {@code ec.scrub}. */
+/** The {@code ec.scrub} command. */
 public final class EcScrubCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeId", "", "comma-separated ids of the volumes to scrub"),
@@ -76,7 +76,7 @@ public final class EcScrubCommand implements ShellCommand {
             List<ServerAddress> holders = volume.shards().keySet().stream()
                     .filter(server -> nodes.equals(List.of("")) || nodes.contains(server.http()))
                     .sorted(Comparator.comparing(ServerAddress::toString)).toList();
-            // In full mode any holder can check all files, as it reads missing shards from the others.
+            // In full mode, any one holder can check all files, since it reads the other shards from its peers.
             for (ServerAddress holder : mode == VolumeScrubMode.FULL ? holders.subList(0, Math.min(1, holders.size())) : holders) {
                 parts.computeIfAbsent(holder.toString(), _ -> new Part(holder, new ArrayList<>())).volumes.add(volume);
             }

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** {@code ec.shard.unmount}. */
+/** The {@code ec.shard.unmount} command. */
 public final class EcShardUnmountCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeId", "", "id of the erasure-coded volume"),

@@ -1,4 +1,4 @@
-/** Commands for erasure-coded volumes. They are front ends of {@link dev.kelpfs.repair.ec}: they print the plan and run it. */
+/** Erasure coding commands. They are front ends for {@link dev.kelpfs.repair.ec} that print a plan and run it. */
 @NullMarked
 package dev.kelpfs.shell.ec;
 

@@ -9,31 +9,31 @@ import java.time.Instant;
 import java.util.zip.CRC32C;
 
 /**
- * Something that happened in the cluster, or that somebody changed. The filer keeps each as a file below {@link #DIRECTORY}, which no copy
- * of the cluster takes along.
+ * A cluster event or a user's change. The filer stores each one as a file under {@link #DIRECTORY}, which is excluded
+ * from replication and backups.
  *
- * @param who user; empty for what happened by itself
- * @param from address of the user
- * @param result {@code done}, or why it failed; empty for what happened by itself
+ * @param who the user; empty for system events
+ * @param from the user's address
+ * @param result {@code done}, or the failure reason; empty for system events
  */
 public record Event(Instant time, String who, String from, String what, String result) {
-    /** The result of what took effect. */
+    /** The result of a successful change. */
     public static final String DONE = "done";
     public static final EntryPath DIRECTORY = EntryPath.parse("/topics/.system/kelp/events");
     private static final int FILE_MODE = 0600;
 
-    /** Something that happened by itself. */
+    /** Creates a system event. */
     public static Event of(Instant time, String what) {
         return new Event(time, "", "", what, "");
     }
 
-    /** As one object of JSON, for other programs. */
+    /** Returns the event as a JSON object. */
     public String json() {
         return JsonObject.of(json -> json.put("time", time.toString()).put("who", who).put("from", from).put("what", what)
                 .put("result", result));
     }
 
-    /** Its file. The same event from two programs has the same name, and so is kept once. */
+    /** Returns the event's file. The same event reported by two processes gets the same name, so it is stored once. */
     public Entry file() {
         ByteString text = ByteString.copyFromUtf8(json());
         CRC32C sum = new CRC32C();
@@ -43,7 +43,10 @@ public record Event(Instant time, String who, String from, String what, String r
                 FuseAttributes.newBuilder().setFileMode(FILE_MODE).setMtime(now).setCrtime(now).setFileSize(text.size())).build();
     }
 
-    /** With this the names of events of a time begin. It counts backwards, so that a listing has the newest first. */
+    /**
+     * Returns the name prefix of events at the given time. It decreases over time, so that listings return the newest
+     * event first.
+     */
     public static String nameAt(Instant time) {
         return String.format("%016x", Long.MAX_VALUE - time.toEpochMilli());
     }

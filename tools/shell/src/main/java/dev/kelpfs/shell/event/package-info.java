@@ -1,4 +1,4 @@
-/** What has happened in the cluster, and who changed what: {@link dev.kelpfs.shell.event.Event}. */
+/** Cluster events and the audit trail. Start at {@link dev.kelpfs.shell.event.Event}. */
 @NullMarked
 package dev.kelpfs.shell.event;
 

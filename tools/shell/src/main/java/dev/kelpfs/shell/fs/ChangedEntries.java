@@ -8,15 +8,15 @@ import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The entries that were created or changed from a time until now, by the filer's log of changes. */
+/** Reads the entries created or modified since a given time from the filer's change log. */
 public final class ChangedEntries {
     private ChangedEntries() {}
 
     /**
-     * Visits them in the order of the changes; one that was changed twice comes twice.
+     * Visits the entries in change order; an entry that changed twice is visited twice.
      *
-     * @param sinceNanos since the epoch, by the clock of the filer
-     * @throws IOException also if the filer has dropped events of that time
+     * @param sinceNanos nanoseconds since the epoch, by the filer's clock
+     * @throws IOException on failure, including if the filer no longer retains events from that time
      */
     public static void visit(FilerClient filer, long sinceNanos, EntryWalk.Visitor visitor) throws IOException {
         long until = filer.latestChangeNanos();

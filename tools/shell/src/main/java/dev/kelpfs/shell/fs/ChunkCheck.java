@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Asks every server that holds a volume whether it has the data of a chunk. For one command; safe for all threads. */
+/** Checks that every server holding a chunk's volume has the chunk. Scoped to one command. Thread-safe. */
 public final class ChunkCheck {
     private final ShellSession session;
     private final Map<VolumeId, List<ServerAddress>> holders = new ConcurrentHashMap<>();
@@ -29,9 +29,9 @@ public final class ChunkCheck {
     }
 
     /**
-     * The problem of a chunk; empty if every server with its volume has it.
+     * Returns the problem with a chunk, or empty if every server holding its volume has it.
      *
-     * @throws ServerCallException if the masters cannot be asked
+     * @throws ServerCallException if the masters are unreachable
      */
     public Optional<String> problem(FileChunk chunk) throws ServerCallException {
         Optional<FileId> id = ChunkIds.of(chunk);
@@ -55,7 +55,7 @@ public final class ChunkCheck {
             return Optional.of("chunk " + id + " on " + server + " belongs to a different file: its cookie is " + Integer.toHexString(status.getCookie()));
         } catch (ServerCallException refused) {
             String reason = String.valueOf(refused.getMessage());
-            // Erasure-coded volumes do not support the needle status request, so the chunk is read.
+            // Erasure-coded volumes do not support needle status requests, so read the chunk instead.
             return ErrorCode.of(refused) == ErrorCode.VOLUME_NOT_FOUND && isReadable(id) ? Optional.empty() : Optional.of(reason);
         }
     }

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Copies data of one file into other volumes, also what its manifests list, and the manifests themselves. No entry names the copies.
- * For one thread.
+ * Copies one file's chunks to other volumes, including manifests and the chunks that they list. No entry references the
+ * copies yet. Not thread-safe.
  */
 final class ChunkCopies {
     private static final int DEEPEST = 8;
@@ -20,10 +20,15 @@ final class ChunkCopies {
     private final FileData data;
     private final String path;
     private final Function<FileChunk, Optional<VolumeId>> target;
-    /** All that was stored. */
+    /** Every chunk stored so far. */
     private final List<FileChunk> stored = new ArrayList<>();
 
-    /** @param target the volume that a chunk moves to; empty if it stays. The size of a manifest is that of its list */
+    /**
+     * Creates a copier.
+     *
+     * @param target returns the volume that a chunk moves to, or empty if it stays. A manifest's size is the size of
+     *     its chunk list
+     */
     ChunkCopies(FileData data, String path, Function<FileChunk, Optional<VolumeId>> target) {
         this.data = data;
         this.path = path;
@@ -34,7 +39,7 @@ final class ChunkCopies {
         return stored;
     }
 
-    /** Returns the chunks with copies in place of those that move. */
+    /** Returns the chunks, with each moved chunk replaced by its copy. */
     List<FileChunk> copy(List<FileChunk> chunks) throws IOException {
         return copy(chunks, 0);
     }
@@ -58,7 +63,7 @@ final class ChunkCopies {
         long bytes = listed.stream().mapToLong(FileChunk::getSerializedSize).sum();
         Optional<VolumeId> volume = target.apply(manifest.toBuilder().setSize(bytes).build());
         if (now.equals(listed)) return copy(manifest, volume);
-        // A manifest that could stay goes where its data went: its own volume may take no writes.
+        // A rewritten manifest follows its data even if it could stay, because its own volume may be read-only.
         VolumeId there = volume.isPresent() ? volume.get() : ChunkIds.of(stored.getLast()).orElseThrow().volume();
         return kept(data.storeManifest(path, manifest, now, there));
     }

@@ -6,20 +6,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Decides which server each chunk of a file belongs to. Pure functions. */
+/** Assigns each chunk of a file to a server. Has no side effects. */
 final class ChunkSpread {
     private ChunkSpread() {}
 
     /**
-     * Gives all servers the same number of chunks, or one more, and moves as few as possible.
+     * Distributes chunks evenly, to within one, while moving as few as possible.
      *
-     * @param owners the server of each chunk now; some may not be among {@code servers}
-     * @return the server of each chunk afterwards
+     * @param owners the current server of each chunk; some may not be in {@code servers}
+     * @return the new server of each chunk
      */
     static List<String> even(List<String> owners, List<String> servers) {
         Map<String, Integer> count = new HashMap<>();
         owners.forEach(owner -> count.merge(owner, 1, Integer::sum));
-        // Those that have most keep the chunks that cannot be shared evenly.
+        // The fullest servers keep the remainder.
         List<String> fullestFirst = servers.stream()
                 .sorted(Comparator.comparingInt((String server) -> -count.getOrDefault(server, 0)).thenComparing(server -> server))
                 .toList();
@@ -42,7 +42,7 @@ final class ChunkSpread {
         return left > 0;
     }
 
-    /** Gives the chunks to the servers in turns. */
+    /** Assigns chunks to servers round-robin. */
     static List<String> inTurns(int chunks, List<String> servers) {
         List<String> wanted = new ArrayList<>();
         for (int i = 0; i < chunks; i++) wanted.add(servers.get(i % servers.size()));

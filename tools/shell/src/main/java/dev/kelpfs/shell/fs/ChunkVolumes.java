@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives the chunks of one file other volume ids, also those that its manifests list. Manifests are read from their new volume. For one
- * thread.
+ * Remaps the volume ids of one file's chunks, including those listed in manifests. Manifests are read from their new
+ * volume. Not thread-safe.
  */
 final class ChunkVolumes {
     private static final int DEEPEST = 8;
@@ -19,14 +19,16 @@ final class ChunkVolumes {
     private final String path;
     private final Map<Integer, Integer> volumes;
     private final boolean stores;
-    /** Chunks with a new id. */
+    /** Chunks whose id was remapped. */
     private final List<FileChunk> renamed = new ArrayList<>();
-    /** Manifests that were stored; no entry names them yet. */
+    /** Newly stored manifests, not yet referenced by any entry. */
     private final List<FileChunk> stored = new ArrayList<>();
 
     /**
-     * @param volumes new ids by old ones
-     * @param stores whether to store new manifests; otherwise the result only shows whether there are changes
+     * Creates a remapper.
+     *
+     * @param volumes maps old volume ids to new ones
+     * @param stores whether to store new manifests; if false, the result only shows whether anything would change
      */
     ChunkVolumes(FileData data, String path, Map<Integer, Integer> volumes, boolean stores) {
         this.data = data;

@@ -11,19 +11,24 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Makes entries that can be given to strangers, who look for a fault: names of files are replaced, and what users or gateways have stored
- * in entries is left out. Sizes, times, chunks, extensions and names of directories stay. Equal names stay equal, and others differ.
+ * Anonymizes entries so that they can be shared with third parties for debugging. File names are replaced, and data
+ * stored in entries by users or gateways is removed. Sizes, times, chunks, extensions and directory names are kept.
+ * Equal names stay equal, and distinct names stay distinct.
  */
 final class EntryAnonymizer {
     private static final String ALGORITHM = "HmacSHA256";
     private static final int LETTERS_AND_DIGITS = 36;
-    /** Shorter ones could be equal by chance. */
+    /** Shorter names could collide. */
     private static final int MIN_CHARACTERS = 12;
     private static final int KEY_BYTES = 32;
 
     private final SecretKeySpec key;
 
-    /** @param random secure */
+    /**
+     * Creates an anonymizer with a fresh key.
+     *
+     * @param random must be cryptographically secure
+     */
     EntryAnonymizer(RandomGenerator random) {
         byte[] bytes = new byte[KEY_BYTES];
         random.nextBytes(bytes);

@@ -14,16 +14,18 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
 
-/** Replaces the chunks of files that may be read and changed meanwhile. */
+/** Replaces the chunks of files that may be read or modified concurrently. */
 final class EntryChunks {
     private EntryChunks() {}
 
     /**
-     * Copies chunks into other volumes, then stores the entry with the copies. The filer deletes the old data after that.
+     * Copies chunks to other volumes, then updates the entry to point at the copies. The filer then deletes the old
+     * data.
      *
-     * @param target the volume that a chunk moves to; empty if it stays. It is asked once for each chunk, also for manifests and
-     *     what they list
-     * @return how many were moved; empty if somebody else has changed the data of the file meanwhile: nothing is changed then
+     * @param target returns the volume that a chunk moves to, or empty if it stays. Called once per chunk, including
+     *     manifests and the chunks that they list
+     * @return the number of chunks moved; empty if the file's data was modified concurrently, in which case nothing is
+     *     changed
      */
     static OptionalInt move(FilerClient filer, String directory, Entry entry, Function<FileChunk, Optional<VolumeId>> target)
             throws IOException {
@@ -40,10 +42,10 @@ final class EntryChunks {
     }
 
     /**
-     * Stores an entry with other chunks. The filer deletes the data of those that it has no more.
+     * Updates an entry with new chunks. The filer deletes the chunks that are no longer referenced.
      *
-     * @param stored chunks that were stored for this; they are deleted if the entry does not get them
-     * @return false if somebody else has changed the data of the file meanwhile; nothing is changed then
+     * @param stored chunks stored for this update; deleted if the update is not applied
+     * @return false if the file's data was modified concurrently, in which case nothing is changed
      */
     static boolean replace(FilerClient filer, String directory, Entry entry, List<FileChunk> chunks, List<FileChunk> stored)
             throws IOException {
@@ -55,7 +57,7 @@ final class EntryChunks {
                     .setCondition(WriteCondition.newBuilder().addClauses(unchanged)).build());
             return true;
         } catch (FilerException refused) {
-            // After a lost response or an error of the store of names, the entry may have the new chunks.
+            // After a lost response or a metadata store error, the entry may already reference the new chunks.
             if (refused.changedNothing()) filer.data().discard(stored);
             if (refused.reason() == FilerException.Reason.PRECONDITION_FAILED) return false;
             throw refused;

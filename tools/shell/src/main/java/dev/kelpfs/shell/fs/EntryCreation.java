@@ -19,8 +19,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 
 /**
- * Creates the entries of a file with metadata: several files at the same time, and directories one by one, so that each exists before
- * its contents. Used once.
+ * Loads the entries from a metadata file. Files are created concurrently, and directories one at a time so that each
+ * exists before its contents. Single-use.
  */
 final class EntryCreation {
     private static final int MAX_SHOWN = 10;
@@ -31,7 +31,7 @@ final class EntryCreation {
     private final Semaphore free;
     private final FileVerification data;
     private final boolean checksData;
-    /** Guarded by this, as all below. */
+    /** Guarded by {@code this}, as are all fields below. */
     private final List<String> failures = new ArrayList<>();
     private long failed;
     private final List<String> lost = new ArrayList<>();
@@ -41,7 +41,11 @@ final class EntryCreation {
     @GuardedBy("this")
     private Optional<FilerException> unreachable = Optional.empty();
 
-    /** @param atOnce how many files are created at the same time */
+    /**
+     * Creates a loader.
+     *
+     * @param concurrency number of files to create concurrently
+     */
     EntryCreation(CommandRun run, int atOnce) throws CommandException, ServerCallException {
         this.run = run;
         this.filer = run.session().filer().client();
@@ -52,9 +56,11 @@ final class EntryCreation {
     }
 
     /**
-     * @param prefix only entries whose directory begins so
-     * @throws CommandException if some were refused; the others were created
-     * @throws IOException if the file cannot be read, or the filer cannot be reached
+     * Loads a metadata file.
+     *
+     * @param prefix load only entries whose directory starts with this
+     * @throws CommandException if some entries were rejected; the rest are still created
+     * @throws IOException if the file cannot be read or the filer is unreachable
      */
     void load(Path file, String prefix) throws CommandException, IOException {
         try (UsedData used = usedData(); Progress progress = run.progress("creating", "entries");
@@ -114,7 +120,12 @@ final class EntryCreation {
         }
     }
 
-    /** @return false if the file was changed since it was saved: its old data is deleted, and its new data would be */
+    /**
+     * Creates or overwrites an entry.
+     *
+     * @return false if the file was modified after it was saved: its old data is already deleted, and overwriting would
+     *     delete its new data
+     */
     private boolean replaces(String directory, Entry entry) throws FilerException {
         CreateEntryRequest.Builder request = CreateEntryRequest.newBuilder().setDirectory(directory).setEntry(entry);
         try {

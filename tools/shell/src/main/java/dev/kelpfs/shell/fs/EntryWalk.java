@@ -8,7 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** Goes through directories of a filer page by page, so that memory does not grow with their size. */
+/** Walks a filer's directories page by page, so that memory use does not grow with directory size. */
 public final class EntryWalk {
     private static final int PAGE = 1000;
 
@@ -19,7 +19,11 @@ public final class EntryWalk {
         this(filer, () -> { });
     }
 
-    /** @param progress counts the entries */
+    /**
+     * Creates a walk that reports progress.
+     *
+     * @param progress counts the visited entries
+     */
     public EntryWalk(FilerClient filer, Progress progress) {
         this(filer, () -> progress.add(1, 0));
     }
@@ -29,13 +33,17 @@ public final class EntryWalk {
         this.watcher = watcher;
     }
 
-    /** Is given entries one by one. */
+    /** Receives entries one at a time. */
     @FunctionalInterface
     public interface Visitor {
         void visit(String directory, Entry entry) throws IOException;
     }
 
-    /** The entries of one directory in the order of names. @param prefix only names that begin so */
+    /**
+     * Visits the entries of one directory in name order.
+     *
+     * @param prefix visit only names with this prefix
+     */
     void children(String directory, String prefix, Visitor visitor) throws IOException {
         String last = "";
         while (true) {
@@ -49,7 +57,7 @@ public final class EntryWalk {
         }
     }
 
-    /** All entries below a directory, level by level; each directory comes before its entries. */
+    /** Visits all entries under a directory breadth-first; each directory comes before its entries. */
     public void below(String directory, Visitor visitor) throws IOException {
         Deque<String> waiting = new ArrayDeque<>(List.of(directory));
         while (!waiting.isEmpty()) {

@@ -18,8 +18,8 @@ import java.util.concurrent.Future;
 import java.util.function.Predicate;
 
 /**
- * Checks that the data of files is on the volume servers, many files at the same time. Results are reported by the calling thread, in
- * the order of the files.
+ * Verifies that file data exists on the volume servers, checking many files concurrently. Results are reported on the
+ * calling thread, in file order.
  */
 public final class FileVerification {
     private static final int FILES_AT_ONCE = 128;
@@ -33,19 +33,19 @@ public final class FileVerification {
     }
 
     /**
-     * A file that was checked.
+     * The result for one file.
      *
-     * @param chunks how many chunks it has
-     * @param problem what is wrong; empty if nothing is
+     * @param chunks its number of chunks
+     * @param problem the problem found; empty if there is none
      */
     public record Result(String path, long chunks, String problem) {}
 
-    /** Takes a result. */
+    /** Receives results. */
     @FunctionalInterface
     public interface Reporter {
         void report(Result result) throws IOException;
 
-        /** The same, and counts the chunks. */
+        /** Returns a reporter that also counts chunks toward the progress. */
         default Reporter countedBy(Progress progress) {
             return result -> {
                 report(result);
@@ -66,12 +66,16 @@ public final class FileVerification {
         void visit(EntryWalk.Visitor visitor) throws IOException;
     }
 
-    /** Checks all files at and below a directory. @param wanted chooses the files to check */
+    /**
+     * Checks all files in and under a directory.
+     *
+     * @param filter selects the files to check
+     */
     public void below(String directory, Predicate<Entry> wanted, Reporter reporter) throws IOException, ServerCallException {
         check(visitor -> new EntryWalk(filer).below(directory, visitor), wanted, reporter);
     }
 
-    /** Checks files of any source. One that was changed since the source has read it has no problem. */
+    /** Checks files from any source. A file modified since the source read it is not reported as a problem. */
     void check(Source files, Predicate<Entry> wanted, Reporter reporter) throws IOException, ServerCallException {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Task> waiting = new ArrayList<>();
@@ -103,14 +107,14 @@ public final class FileVerification {
     private Result check(Task file) throws IOException, ServerCallException {
         List<FileChunk> all = new ArrayList<>();
         Optional<String> problem = problem(file.entry, all);
-        // The file may have been changed or deleted since it was listed.
+        // The file may have been modified or deleted since it was listed.
         if (problem.isPresent() && !filer.find(file.path()).map(Entry::getChunksList).equals(Optional.of(file.entry.getChunksList()))) {
             problem = Optional.empty();
         }
         return new Result(file.path(), all.size(), problem.orElse(""));
     }
 
-    /** What is wrong with the data of a file; empty if nothing is. */
+    /** Returns the problem with a file's data, or empty if there is none. */
     Optional<String> problem(Entry file) throws ServerCallException {
         return problem(file, new ArrayList<>());
     }

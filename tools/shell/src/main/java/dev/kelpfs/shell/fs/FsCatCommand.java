@@ -10,7 +10,7 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** {@code fs.cat}. */
+/** The {@code fs.cat} command. */
 public final class FsCatCommand implements ShellCommand {
     @Override
     public String name() {
@@ -35,7 +35,7 @@ public final class FsCatCommand implements ShellCommand {
         for (String argument : run.arguments()) {
             String path = Paths.resolve(run, argument);
             Entry entry = Paths.entry(run, path);
-            // A file stays one when something is stored below it.
+            // A file keeps its data even after entries are created under it.
             boolean hasData = entry.getChunksCount() > 0 || !entry.getContent().isEmpty();
             if (entry.getIsDirectory() && !hasData) throw new CommandException(path + " is a directory");
             if (EntryContent.isEncryptedByGateway(entry)) {

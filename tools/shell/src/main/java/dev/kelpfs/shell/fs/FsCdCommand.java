@@ -6,7 +6,7 @@ import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.io.IOException;
 
-/** {@code fs.cd}. */
+/** The {@code fs.cd} command. */
 public final class FsCdCommand implements ShellCommand {
     @Override
     public String name() {

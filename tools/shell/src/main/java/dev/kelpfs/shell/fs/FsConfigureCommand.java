@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** {@code fs.configure}. */
+/** The {@code fs.configure} command. */
 public final class FsConfigureCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("locationPrefix", "", "path prefix that the rule applies to, e.g. /logs/"),
@@ -88,7 +88,7 @@ public final class FsConfigureCommand implements ShellCommand {
         return PathRulesText.with(rules, prefix, isDeleting ? Optional.empty() : Optional.of(changed(run, rules, prefix)));
     }
 
-    /** The rule is stored all the same, because the servers may come later. */
+    /** Warns if the replication cannot be satisfied. The rule is saved anyway, since servers may be added later. */
     private static void warnOfPlacement(CommandRun run, String replication) throws ServerCallException {
         if (replication.isEmpty()) return;
         ClusterView cluster = ClusterView.of(ClusterTopology.response(run.session().masters()).getTopologyInfo(), Set.of());

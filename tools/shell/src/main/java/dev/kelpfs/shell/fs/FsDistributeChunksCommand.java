@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** {@code fs.distributeChunks}. */
+/** The {@code fs.distributeChunks} command. */
 public final class FsDistributeChunksCommand implements ShellCommand {
     private static final String EVEN = "primary";
     private static final String IN_TURNS = "round-robin";
@@ -135,7 +135,7 @@ public final class FsDistributeChunksCommand implements ShellCommand {
                 && volume.replicas().stream().noneMatch(copy -> copy.readOnly() || copy.tiered())).toList();
     }
 
-    /** The server that counts for a volume: with several replicas, the volume id chooses one. */
+    /** Returns the server that a volume is attributed to; with several replicas, the volume id picks one. */
     private static String owner(ReplicatedVolume volume) {
         List<String> servers = volume.servers().stream().map(StorageServer::id).sorted().toList();
         return servers.get((int) (volume.id().value() % servers.size()));

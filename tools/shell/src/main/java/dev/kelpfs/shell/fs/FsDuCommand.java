@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code fs.du}. */
+/** The {@code fs.du} command. */
 public final class FsDuCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             CommandRun.FORM));
@@ -68,7 +68,7 @@ public final class FsDuCommand implements ShellCommand {
         else run.out().println(usage);
     }
 
-    /** Total size of the entries at and below a path. */
+    /** Total size of the entries in and under a path. */
     record Usage(String path, long chunks, long bytes) {
         static Usage below(EntryWalk walk, String path) throws IOException {
             long[] sum = new long[2];

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code fs.log.purge}. */
+/** The {@code fs.log.purge} command. */
 public final class FsLogPurgeCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.unsigned("daysAgo", 365, "keep logs modified within this many days"),

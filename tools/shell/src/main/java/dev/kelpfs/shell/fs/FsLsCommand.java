@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code fs.ls}. */
+/** The {@code fs.ls} command. */
 public final class FsLsCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.toggle("l", false, "long format: mode, number of chunks, owner, group, size and path"),
@@ -63,7 +63,7 @@ public final class FsLsCommand implements ShellCommand {
         if (isLong && !json) run.out().println("total " + count[0]);
     }
 
-    /** One entry. The JSON output has one object in each line. */
+    /** One entry in the listing. JSON output has one object per line. */
     record Row(String path, boolean isDirectory, String mode, int chunks, String owner, String group, long bytes, String modified) {
         static Row of(String directory, Entry entry) {
             FuseAttributes attributes = entry.getAttributes();

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** {@code fs.mergeVolumes}. */
+/** The {@code fs.mergeVolumes} command. */
 public final class FsMergeVolumesCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("dir", "/", "process only files under this directory"),

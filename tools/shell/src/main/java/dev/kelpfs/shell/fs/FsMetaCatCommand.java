@@ -10,7 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.zip.GZIPOutputStream;
 
-/** {@code fs.meta.cat}. */
+/** The {@code fs.meta.cat} command. */
 public final class FsMetaCatCommand implements ShellCommand {
     @Override
     public String name() {

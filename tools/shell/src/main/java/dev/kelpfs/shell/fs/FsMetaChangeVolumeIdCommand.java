@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** {@code fs.meta.changeVolumeId}. */
+/** The {@code fs.meta.changeVolumeId} command. */
 public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("dir", "/", "process only files under this directory"),
@@ -55,7 +55,7 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
         return FLAGS;
     }
 
-    /** What happened to the files. */
+    /** Tally of updated and skipped files. */
     private static final class Counts {
         private int changed;
         private final List<String> left = new ArrayList<>();
@@ -99,7 +99,7 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
         void run() throws IOException;
     }
 
-    /** A list of chunks that cannot be read is the problem of one file. */
+    /** Runs a remapping and returns its failure, if any. An unreadable manifest affects only its own file. */
     private static Optional<String> problemOf(Renaming renaming) {
         try {
             renaming.run();
@@ -109,7 +109,11 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
         }
     }
 
-    /** Stores the entry with the new ids. @return false if somebody has changed it meanwhile */
+    /**
+     * Saves the entry with the new ids.
+     *
+     * @return false if it was modified concurrently
+     */
     private static boolean apply(FilerClient filer, String directory, Entry entry, Map<Integer, Integer> volumes) throws IOException {
         ChunkVolumes ids = new ChunkVolumes(filer.data(), EntryWalk.join(directory, entry.getName()), volumes, true);
         List<FileChunk> renamed;

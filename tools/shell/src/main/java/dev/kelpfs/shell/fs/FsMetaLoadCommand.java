@@ -10,7 +10,7 @@ import dev.kelpfs.shell.command.ShellCommand;
 import java.io.IOException;
 import java.util.List;
 
-/** {@code fs.meta.load}. */
+/** The {@code fs.meta.load} command. */
 public final class FsMetaLoadCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("dirPrefix", "", "load only entries whose directory has this prefix"),

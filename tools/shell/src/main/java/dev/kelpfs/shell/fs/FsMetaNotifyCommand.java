@@ -13,7 +13,7 @@ import dev.kelpfs.sync.notify.NotificationSettings;
 import java.io.IOException;
 import java.util.List;
 
-/** {@code fs.meta.notify}. Source: docs/protocol/shell.md, Files with names. */
+/** The {@code fs.meta.notify} command. Source: docs/protocol/shell.md, Filer commands. */
 public final class FsMetaNotifyCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of());
 

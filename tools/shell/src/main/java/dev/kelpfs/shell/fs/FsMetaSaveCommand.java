@@ -17,7 +17,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 
-/** {@code fs.meta.save}. */
+/** The {@code fs.meta.save} command. */
 public final class FsMetaSaveCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("o", "", "output file, compressed if it ends in .gz; defaults to a name based on the filer address and" + " time"),
@@ -25,7 +25,7 @@ public final class FsMetaSaveCommand implements ShellCommand {
             Flag.toggle("chunks", true, "include chunk ids")
                     .unneeded("chunk ids are always saved, because files are unreadable without them"),
             Flag.toggle("obfuscate", false, "obfuscate file names and omit contents, so the file can be shared for debugging")));
-    /** Filers of SeaweedFS keep their log of changes here; it is not saved, as it has no files of users. */
+    /** Where SeaweedFS filers keep their change log. It holds no user files, so it is not saved. */
     private static final String SYSTEM_LOG = "/topics/.system/log";
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
@@ -69,7 +69,11 @@ public final class FsMetaSaveCommand implements ShellCommand {
         run.out().println("meta data for " + path + " is saved to " + file);
     }
 
-    /** @param count gets the numbers of directories and files */
+    /**
+     * Writes the metadata file.
+     *
+     * @param count receives the directory and file counts
+     */
     private static void save(CommandRun run, FilerClient filer, String path, Path file, long[] count, Progress progress)
             throws IOException {
         boolean isHidden = run.flags().isOn("obfuscate");

@@ -12,7 +12,7 @@ import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
 import java.util.Optional;
 
-/** {@code fs.mkdir}. */
+/** The {@code fs.mkdir} command. */
 public final class FsMkdirCommand implements ShellCommand {
     @Override
     public String name() {
@@ -51,7 +51,7 @@ public final class FsMkdirCommand implements ShellCommand {
         }
     }
 
-    /** An entry below a file would turn the file into a directory. */
+    /** Rejects a path under a file, since creating it would turn the file into a directory. */
     private static void requireNoFileAbove(FilerClient filer, String path) throws CommandException, IOException {
         for (String above = Selection.parent(path); !above.equals("/"); above = Selection.parent(above)) {
             Optional<Entry> entry = filer.find(above);

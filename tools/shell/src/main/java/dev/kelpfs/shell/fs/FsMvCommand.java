@@ -8,7 +8,7 @@ import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.io.IOException;
 
-/** {@code fs.mv}. */
+/** The {@code fs.mv} command. */
 public final class FsMvCommand implements ShellCommand {
     @Override
     public String name() {

@@ -6,7 +6,7 @@ import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.io.IOException;
 
-/** {@code fs.pwd}. */
+/** The {@code fs.pwd} command. */
 public final class FsPwdCommand implements ShellCommand {
     @Override
     public String name() {

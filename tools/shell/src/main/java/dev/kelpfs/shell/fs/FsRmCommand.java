@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code fs.rm}. */
+/** The {@code fs.rm} command. */
 public final class FsRmCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.toggle("r", false, "delete directories recursively"),

@@ -11,7 +11,7 @@ import java.io.PrintStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** {@code fs.tree}. */
+/** The {@code fs.tree} command. */
 public final class FsTreeCommand implements ShellCommand {
     @Override
     public String name() {
@@ -49,8 +49,8 @@ public final class FsTreeCommand implements ShellCommand {
     }
 
     /**
-     * Draws the entries of one directory. The last one has a different symbol, so each is printed after the next one
-     * was read.
+     * Draws the entries of one directory. The last entry has a different connector, so each is printed only after the
+     * next has been read.
      */
     private static void draw(EntryWalk walk, String directory, String indent, PrintStream out, Count count) throws IOException {
         Deque<Entry> waiting = new ArrayDeque<>();

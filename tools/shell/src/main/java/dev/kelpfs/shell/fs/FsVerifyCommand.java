@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** {@code fs.verify}. */
+/** The {@code fs.verify} command. */
 public final class FsVerifyCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.toggle("v", false, "also list healthy files"),
@@ -71,7 +71,7 @@ public final class FsVerifyCommand implements ShellCommand {
             else run.out().println("file: " + result.path() + ": " + result.problem());
         };
         try (Progress progress = run.progress("checking", "chunks")) {
-            // Nobody knows how many there are of some files only.
+            // The total is unknown when only a subset of files is checked.
             if (path.equals("/") && age.isZero()) progress.of(ClusterTopology.ask(run.session().masters()).files(), 0);
             new FileVerification(filer, new ChunkCheck(run.session())).check(
                     files, entry -> isFromLog || entry.getAttributes().getMtime() >= since, report.countedBy(progress));
@@ -80,7 +80,7 @@ public final class FsVerifyCommand implements ShellCommand {
         if (count[1] > 0) throw new CommandException(count[1] + " files have missing data");
     }
 
-    /** Visits the files as they are now. A change that another one has followed is left out, and so is a file that is gone. */
+    /** Visits the current state of changed files. Skips superseded changes and deleted files. */
     private static void changed(FilerClient filer, String path, long sinceSeconds, EntryWalk.Visitor visitor) throws IOException {
         String below = path.equals("/") ? path : path + "/";
         ChangedEntries.visit(filer, TimeUnit.SECONDS.toNanos(sinceSeconds), (directory, entry) -> {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Deletes the names of files whose data is gone for good, and of no others. For one thread. */
+/** Deletes the entries of files whose data is permanently lost, and no others. Not thread-safe. */
 public final class LostFiles {
     private final FilerClient filer;
 
@@ -20,22 +20,23 @@ public final class LostFiles {
     }
 
     /**
-     * Deletes a file if no server has some of its data any more.
+     * Deletes a file if some of its data no longer exists on any server.
      *
-     * @return false if all of it is there, or if there is no such file
-     * @throws IOException if nobody knows, because a server that should have data does not answer; nothing was deleted then
+     * @return false if all its data exists, or if the file does not exist
+     * @throws IOException if this cannot be determined because a server that should hold the data is unreachable;
+     *     nothing is deleted in that case
      */
     public boolean delete(String path) throws IOException {
         Optional<Entry> file = filer.find(path);
         if (file.isEmpty() || !isLost(file.get())) return false;
         return filer.delete(DeleteEntryRequest.newBuilder()
                 .setDirectory(Selection.parent(path)).setName(Selection.name(path)).setIsDeleteData(true)
-                // A newer file there has data of its own.
+                // A newer file at this path has its own data.
                 .setIfNotModifiedAfter(file.get().getAttributes().getMtime()).build());
     }
 
     private boolean isLost(Entry file) throws IOException {
-        // First the lists of chunks, without which the others are not known.
+        // Check the manifests first, since the other chunks cannot be listed without them.
         if (isAnyLost(file.getChunksList())) return true;
         List<FileChunk> all = new ArrayList<>();
         filer.data().visitChunks(file, all::add);

@@ -17,20 +17,20 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A file with the metadata of entries, one record after the other: 4 bytes of length, big-endian, and a {@code FullEntry} message of so
- * many bytes. It is packed with gzip if its name ends in {@code .gz} or {@code .gzip}.
+ * A metadata dump: a sequence of records, each a 4-byte big-endian length followed by a {@code FullEntry} message of
+ * that length. The file is gzip-compressed if its name ends in {@code .gz} or {@code .gzip}.
  *
- * <p>Source: docs/protocol/shell.md, Files with names.
+ * <p>Source: docs/protocol/shell.md, Filer commands.
  */
 public final class MetadataFile {
-    /** Longer than any entry that a filer takes. */
+    /** Larger than any entry that a filer accepts. */
     private static final int MAX_BYTES = 256 << 20;
 
     private MetadataFile() {}
 
-    /** Writes the records that a source gives. Only the owner may read the file. */
+    /** Writes the records produced by a source. The file is readable only by its owner. */
     public static void write(Path file, Source source) throws IOException {
-        // Entries hold the keys of encrypted data.
+        // Entries contain encryption keys.
         OutputFile.write(file, true, plain -> {
             try (DataOutputStream out = new DataOutputStream(packed(file, new BufferedOutputStream(plain)))) {
                 source.writeTo(entry -> {
@@ -41,22 +41,26 @@ public final class MetadataFile {
         });
     }
 
-    /** Gives records to a sink. */
+    /** Produces records for a sink. */
     public interface Source {
         void writeTo(Sink sink) throws IOException;
     }
 
-    /** Takes one record. */
+    /** Receives records. */
     public interface Sink {
         void take(FullEntry entry) throws IOException;
     }
 
-    /** Reads all records. @throws IOException also if the file ends within a record */
+    /**
+     * Reads all records.
+     *
+     * @throws IOException on failure, including if the file ends in the middle of a record
+     */
     public static void read(Path file, Sink sink) throws IOException {
         read(file, Files.newInputStream(file), sink);
     }
 
-    /** The same, and shows how much of the file was read. */
+    /** Reads all records and reports how much of the file has been read. */
     static void read(Path file, Progress progress, Sink sink) throws IOException {
         progress.of(0, Files.size(file));
         read(file, progress.reading(Files.newInputStream(file)), sink);

@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Writes the local files that users name for the output of a command. */
+/** Writes command output to a user-specified local file. */
 public final class OutputFile {
     private OutputFile() {}
 
@@ -20,11 +20,11 @@ public final class OutputFile {
     }
 
     /**
-     * Makes a file, or replaces one. It has its name only when it is complete; until then it is called {@code <name>.part}. What is no
-     * file, such as {@code /dev/stdout} or a pipe, stays and gets the bytes as they come. Behind a symbolic link, its target is written.
+     * Creates or replaces a file. It is written as {@code <name>.part} and renamed once complete. Special files such as
+     * {@code /dev/stdout} or a pipe are written directly. Symbolic links are followed.
      *
-     * @param isPrivate whether only its owner may read a file
-     * @throws IOException also if the name is that of a directory, or a link to nothing
+     * @param isPrivate whether the file is readable only by its owner
+     * @throws IOException on failure, including if the name is a directory or a dangling link
      */
     public static void write(Path name, boolean isPrivate, Content content) throws IOException {
         if (Files.isSymbolicLink(name) && !Files.exists(name)) throw new IOException(name + " is a dangling symbolic link");

@@ -12,28 +12,40 @@ import dev.kelpfs.wire.filer.FilerConf.PathConf;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Reads, changes and writes the configuration file with the rules for paths. */
+/** Reads and updates the configuration file that holds the path-specific storage rules. */
 public final class PathRulesText {
     static final String FILE = "/etc/seaweedfs/filer.conf";
     private static final int MODE = 0660;
-    /** Since this version the file distinguishes "false" from "not set". */
+    /** Starting with this version, the file distinguishes "false" from "not set". */
     private static final int VERSION = 1;
 
     private PathRulesText() {}
 
-    /** A change of all rules, which may be run again with newer ones. */
+    /** An update to the rule set, which may be retried against newer rules. */
     @FunctionalInterface
     public interface Change {
-        /** @return the rules as they will be; the same if nothing is to be stored */
+        /**
+         * Applies the update.
+         *
+         * @return the new rules; equal to the input if nothing should be saved
+         */
         FilerConf of(FilerConf rules) throws CommandException, IOException;
     }
 
-    /** @throws CommandException if the file is no JSON of rules */
+    /**
+     * Reads the rules.
+     *
+     * @throws CommandException if the file cannot be parsed
+     */
     public static FilerConf read(FilerClient filer) throws CommandException, IOException {
         return parse(file(filer).read());
     }
 
-    /** Changes the rules as they are now, so that two shells at the same time lose none. @return the rules after the change */
+    /**
+     * Updates the latest rules, so that concurrent shells do not lose each other's changes.
+     *
+     * @return the rules after the update
+     */
     public static FilerConf change(FilerClient filer, Change change) throws CommandException, IOException {
         FilerConf[] result = new FilerConf[1];
         file(filer).change(now -> {
@@ -63,7 +75,7 @@ public final class PathRulesText {
         return JsonFormat.printer().print(rules);
     }
 
-    /** The rules after the rule of a prefix was replaced or removed. */
+    /** Returns the rules with the rule for a prefix replaced or removed. */
     public static FilerConf with(FilerConf rules, String prefix, Optional<PathConf> changed) {
         FilerConf.Builder all = rules.toBuilder().clearLocations();
         rules.getLocationsList().stream().filter(rule -> !rule.getLocationPrefix().equals(prefix)).forEach(all::addLocations);

@@ -8,19 +8,19 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The paths that a command was given. */
+/** Parses the path arguments of a command. */
 final class Paths {
     private static final String VERSIONS = ".versions";
 
     private Paths() {}
 
-    /** The only argument, or the current directory if there is none. */
+    /** Returns the single path argument, or the current directory if there is none. */
     static String oneOrCurrent(CommandRun run) throws CommandException {
         if (run.arguments().size() > 1) throw new CommandException("expected one path, got " + String.join(" ", run.arguments()));
         return run.arguments().isEmpty() ? run.session().filer().directory() : resolve(run, run.arguments().getFirst());
     }
 
-    /** The only argument. */
+    /** Returns the single path argument. */
     static String one(CommandRun run) throws CommandException {
         if (run.arguments().size() != 1) throw new CommandException("expected one path, got " + run.arguments().size());
         return resolve(run, run.arguments().getFirst());
@@ -33,7 +33,7 @@ final class Paths {
         return run.session().filer().resolve(path);
     }
 
-    /** The entry at a path. */
+    /** Returns the entry at a path. */
     static Entry entry(CommandRun run, String path) throws CommandException, ServerCallException, IOException {
         FilerClient filer = run.session().filer().client();
         Optional<Entry> found = filer.find(path);
@@ -41,7 +41,10 @@ final class Paths {
         throw missing(filer, path);
     }
 
-    /** Says that there is no entry at a path. An object with versions has none, though gateways and the filer give its latest one. */
+    /**
+     * Returns the error for a missing entry. A versioned object has no entry at its path, although gateways and the
+     * filer serve its latest version.
+     */
     static CommandException missing(FilerClient filer, String path) throws IOException {
         boolean hasVersions = filer.find(path + VERSIONS).isPresent();
         return new CommandException(hasVersions ? path + " is a versioned object and can only be modified through S3" : path + " not found");

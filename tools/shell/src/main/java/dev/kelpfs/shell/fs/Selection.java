@@ -6,13 +6,17 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 
 /**
- * The entries that a path argument selects: those of a directory, or those of its parent whose names begin with the
- * last part.
+ * The entries selected by a path argument: the contents of a directory, or the entries in the parent directory whose
+ * names start with the last path segment.
  *
- * @param prefix empty for all entries of the directory
+ * @param prefix empty for all entries in the directory
  */
 record Selection(String directory, String prefix) {
-    /** @throws CommandException if the path is no directory, and no name begins so */
+    /**
+     * Resolves a path argument.
+     *
+     * @throws CommandException if the path is neither a directory nor a prefix of any name
+     */
     static Selection of(FilerClient filer, String path) throws CommandException, IOException {
         if (isDirectory(filer, path)) return new Selection(path, "");
         Selection selection = new Selection(parent(path), name(path));
@@ -31,7 +35,7 @@ record Selection(String directory, String prefix) {
         return slash == 0 ? "/" : path.substring(0, slash);
     }
 
-    /** The last part; empty for the root. */
+    /** Returns the last path segment; empty for the root. */
     static String name(String path) {
         return path.substring(path.lastIndexOf('/') + 1);
     }

@@ -13,17 +13,17 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Which data the files of a filer have, so that no second name is made for it: both would lose it when one is deleted. Some 19 bytes of
- * memory outside of the heap for each chunk. Safe for all threads.
+ * Tracks the chunks that a filer's files reference, so that no second entry is created for them; deleting either entry
+ * would destroy the data of both. Uses about 19 bytes of off-heap memory per chunk. Thread-safe.
  */
 final class UsedData implements AutoCloseable {
     private final FilerClient filer;
-    /** Guarded by this. */
+    /** Guarded by {@code this}. */
     private final ReferencedFiles chunks;
 
     /**
-     * Reads all entries, and then the changes since the start, if the filer reports them: so an entry is not missed that was moved
-     * meanwhile.
+     * Scans all entries, then replays the changes since the scan started if the filer reports them, so that
+     * concurrently moved entries are not missed.
      *
      * @param progress counts the entries
      */
@@ -44,7 +44,10 @@ final class UsedData implements AutoCloseable {
         ids(entry).forEach(id -> chunks.add(id.volume(), id.key()));
     }
 
-    /** Whether a file at another path has data of this one. Hard links share theirs, and the filer counts them. */
+    /**
+     * Returns whether a file at another path references this entry's data. Hard links are exempt: they share data by
+     * design, and the filer reference-counts it.
+     */
     boolean isOfAnother(String directory, Entry entry) throws FilerException {
         if (!entry.getHardLinkId().isEmpty()) return false;
         List<FileId> shared = ids(entry).filter(this::isUsed).toList();
@@ -56,7 +59,10 @@ final class UsedData implements AutoCloseable {
         return chunks.contains(id.volume(), id.key().bits());
     }
 
-    /** The list of the chunks of a very large file is a chunk, too, and enough to know the file by. */
+    /**
+     * Returns the top-level chunk ids. A very large file's manifest is itself a chunk, and is enough to identify the
+     * file.
+     */
     private static Stream<FileId> ids(Entry entry) {
         return entry.getChunksList().stream().flatMap(chunk -> ChunkIds.of(chunk).stream());
     }

@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which volumes are emptied into which others. Pure, but for the room that is left. For one thread. */
+/**
+ * A plan for draining volumes into other volumes. Its only mutable state is the remaining free space. Not thread-safe.
+ */
 final class VolumeMerge {
     private final Map<VolumeId, List<ReplicatedVolume>> targets = new HashMap<>();
     private final Map<VolumeId, Long> room = new HashMap<>();
@@ -20,9 +22,9 @@ final class VolumeMerge {
     private VolumeMerge() {}
 
     /**
-     * Plans to empty light volumes, the lightest first, each into the heaviest one of its kind in which it fits.
+     * Plans to drain underused volumes, smallest first, each into the fullest compatible volume that it fits in.
      *
-     * @param volumes candidates, whose collection is wanted
+     * @param volumes candidates from the selected collection
      * @param limitBytes size at which a volume is full
      */
     static VolumeMerge light(List<ReplicatedVolume> volumes, long limitBytes) {
@@ -42,12 +44,12 @@ final class VolumeMerge {
                 break;
             }
         }
-        // The room was only planned; it is taken again chunk by chunk.
+        // The space was only reserved for planning; it is claimed again chunk by chunk.
         heaviestFirst.forEach(volume -> merge.room.put(volume.id(), limitBytes - bytes(volume)));
         return merge;
     }
 
-    /** Plans to empty one volume into certain others, which must be of its kind. */
+    /** Plans to drain one volume into the given targets, which must be compatible with it. */
     static VolumeMerge exactly(ReplicatedVolume source, List<ReplicatedVolume> targets, long limitBytes) {
         VolumeMerge merge = new VolumeMerge();
         List<ReplicatedVolume> usable = targets.stream().filter(target -> isWritable(target) && isAlike(source, target)).toList();
@@ -56,12 +58,12 @@ final class VolumeMerge {
         return merge;
     }
 
-    /** Whether data of that volume is to be moved. */
+    /** Returns whether the volume is being drained. */
     boolean empties(VolumeId volume) {
         return targets.containsKey(volume);
     }
 
-    /** The volume for a chunk of another one, whose room is taken; empty if the chunk stays where it is. */
+    /** Returns the target volume for a chunk and reserves space in it; empty if the chunk stays where it is. */
     Optional<ReplicatedVolume> take(VolumeId source, long bytes) {
         Optional<ReplicatedVolume> target = targets.getOrDefault(source, List.of()).stream()
                 .filter(volume -> roomIn(volume) >= bytes).findFirst();
@@ -69,7 +71,7 @@ final class VolumeMerge {
         return target;
     }
 
-    /** A line for each volume that is emptied. */
+    /** Returns one line per drained volume. */
     List<String> describe() {
         List<String> lines = new ArrayList<>();
         targets.forEach((source, into) -> lines.add(

@@ -1,6 +1,6 @@
 /**
- * Commands that work on files with names: {@code fs.*}. A path is absolute or relative to the current directory of the shell. Source:
- * docs/protocol/shell.md, Files with names.
+ * The {@code fs.*} file system commands. Paths are absolute, or relative to the shell's current directory. Source:
+ * docs/protocol/shell.md, Filer commands.
  */
 @NullMarked
 package dev.kelpfs.shell.fs;

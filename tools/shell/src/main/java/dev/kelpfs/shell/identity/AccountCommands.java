@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/** The commands {@code s3.account.*}, for accounts with a root user of their own. Source: docs/protocol/iam.md, Accounts. */
+/**
+ * The {@code s3.account.*} commands, for separate accounts with their own root user. Source: docs/protocol/iam.md,
+ * Accounts.
+ */
 public final class AccountCommands {
     private static final Flag ID = Flag.text("id", "", "12-digit account ID");
     private static final int DIGITS = 12;
@@ -103,7 +106,7 @@ public final class AccountCommands {
         }
         List<String> buckets = buckets(run.session().filer().client(), id);
         if (!buckets.isEmpty()) throw new CommandException("the account still has buckets: " + String.join(", ", buckets));
-        // The next account with this number would have them.
+        // A future account with the same ID would inherit them.
         List<Entry> topics = run.session().filer().client().list("/etc/s3/topics", "", id + ":", 1);
         if (!topics.isEmpty()) throw new CommandException("the account still has topics, including " + topics.getFirst().getName());
         files.delete(IdentityFiles.USERS, root);

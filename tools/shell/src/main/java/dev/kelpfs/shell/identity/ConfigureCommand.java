@@ -17,10 +17,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** {@code s3.configure}. */
+/** The {@code s3.configure} command. */
 public final class ConfigureCommand implements ShellCommand {
     private static final String ANONYMOUS = "anonymous";
-    /** The rights that gateways know; others would never grant anything. */
+    /** The actions that gateways recognize; any other would grant nothing. */
     private static final Set<String> ACTIONS = Set.of("Read", "Write", "List", "Tagging", "Admin", "ReadAcp", "WriteAcp", "DeleteBucket",
             "BypassGovernanceRetention", "PutBucketPolicy", "DeleteBucketPolicy");
     private static final FlagTable FLAGS = FlagTable.bare(List.of(

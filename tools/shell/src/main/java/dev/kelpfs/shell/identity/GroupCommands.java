@@ -20,7 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** The commands {@code s3.group.*}, {@code s3.serviceaccount.*}, {@code s3.iam.*} and {@code s3.config.show}. */
+/** The {@code s3.group.*}, {@code s3.serviceaccount.*}, {@code s3.iam.*} and {@code s3.config.show} commands. */
 public final class GroupCommands {
     private static final Flag NAME = Flag.text("name", "", "group name");
     private static final Flag GROUP = Flag.text("group", "", "group name");
@@ -175,7 +175,7 @@ public final class GroupCommands {
             return;
         }
         IdentityFiles files = UserCommands.files(run);
-        // New records first, so that at no time nobody may do anything.
+        // Write the new records first, so that there is no moment when all users are locked out.
         for (Policy each : all.getPoliciesList()) files.write(IdentityFiles.POLICIES, each.getName(), each.getContent());
         for (Identity each : all.getIdentitiesList()) files.write(IdentityFiles.USERS, each.getName(), each);
         for (Group each : all.getGroupsList()) files.write(IdentityFiles.GROUPS, each.getName(), each);

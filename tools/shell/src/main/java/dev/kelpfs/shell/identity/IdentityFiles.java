@@ -22,7 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The files of one kind in a filer's {@code /etc/iam}: each record is a JSON file. Gateways read them again when they change.
+ * Reads and writes the records under a filer's {@code /etc/iam}, one JSON file each. Gateways reload them when they
+ * change.
  *
  * <p>Source: docs/protocol/s3.md, Identities.
  */
@@ -47,7 +48,7 @@ final class IdentityFiles {
         return "/etc/iam/" + kind;
     }
 
-    /** The names of all records, sorted. */
+    /** Returns the sorted names of all records of one kind. */
     List<String> names(String kind) throws IOException {
         List<String> names = new ArrayList<>();
         String last = "";
@@ -70,7 +71,11 @@ final class IdentityFiles {
         }
     }
 
-    /** Reads a record into the builder. @return false if there is none */
+    /**
+     * Reads a record into the builder.
+     *
+     * @return false if the record does not exist
+     */
     boolean read(String kind, String name, Message.Builder record) throws CommandException, IOException {
         Optional<String> text = text(kind, name);
         if (text.isEmpty()) return false;
@@ -90,7 +95,7 @@ final class IdentityFiles {
     void write(String kind, String name, String text) throws CommandException, IOException {
         long now = clock.instant().getEpochSecond();
         ByteString content = ByteString.copyFromUtf8(text);
-        // Its attributes have what only the API of IAM knows, such as the id.
+        // Preserve the attributes that only the IAM API sets, such as the id.
         Optional<Entry> old = filer.find(directory(kind) + "/" + checked(name) + END);
         long created = old.map(entry -> entry.getAttributes().getCrtime()).orElse(now);
         filer.create(CreateEntryRequest.newBuilder().setDirectory(directory(kind))
@@ -101,7 +106,10 @@ final class IdentityFiles {
                 .build());
     }
 
-    /** Gateways refuse a user of the common account who has the number of one with users of its own. */
+    /**
+     * Rejects a default-account user whose account ID belongs to a separate account, since gateways would reject it
+     * too.
+     */
     private void requireNoMember(String name, Identity user) throws CommandException, IOException {
         String account = user.getAccount().getId().isEmpty() ? name : user.getAccount().getId();
         if (!AccountName.isNumber(account) || !AccountName.of(name).account().isEmpty()) return;
@@ -109,7 +117,11 @@ final class IdentityFiles {
         throw new CommandException("account " + account + " has a root user, which manages its users; choose a different name or account ID");
     }
 
-    /** @throws CommandException if there is no such record */
+    /**
+     * Deletes a record.
+     *
+     * @throws CommandException if it does not exist
+     */
     void delete(String kind, String name) throws CommandException, IOException {
         boolean existed = filer.delete(DeleteEntryRequest.newBuilder()
                 .setDirectory(directory(kind)).setName(checked(name) + END).setIsDeleteData(true).build());
@@ -117,7 +129,7 @@ final class IdentityFiles {
     }
 
     private static String checked(String name) throws CommandException {
-        // In an account of its own, a name begins with the number of that account.
+        // In a separate account, names are prefixed with the account ID.
         String own = AccountName.of(name).name();
         if (own.equals(AccountName.ROOT) || (own.matches("[A-Za-z0-9_+=,.@-]{1,128}") && !own.startsWith("."))) return name;
         throw new CommandException("names must be 1 to 128 letters, digits or _+=,.@- characters and must not start with a dot, got \"" + name + "\"");

@@ -5,7 +5,7 @@ import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.wire.iam.Credential;
 import java.util.random.RandomGenerator;
 
-/** Makes access keys. */
+/** Generates access keys. */
 final class NewKey {
     private static final String ID_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
     private static final String SECRET_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
@@ -14,7 +14,7 @@ final class NewKey {
 
     private NewKey() {}
 
-    /** The key that the flags name; a new one if they are empty. */
+    /** Returns the key given by the flags, or a random one if they are empty. */
     static Credential of(CommandRun run) throws CommandException {
         String id = run.flags().text("access_key");
         String secret = run.flags().text("secret_key");

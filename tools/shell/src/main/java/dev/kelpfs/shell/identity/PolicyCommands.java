@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The commands {@code s3.policy*}, {@code s3.user.provision}, {@code s3.bucket.access} and {@code s3.anonymous.*}. */
+/** The {@code s3.policy*}, {@code s3.user.provision}, {@code s3.bucket.access} and {@code s3.anonymous.*} commands. */
 public final class PolicyCommands {
     private static final Flag POLICY = Flag.text("policy", "", "policy name");
     private static final Flag USER = Flag.text("user", "", "user name");
@@ -97,7 +97,7 @@ public final class PolicyCommands {
         files.write(IdentityFiles.POLICIES, name, document);
     }
 
-    /** Users and groups with a policy. */
+    /** Returns the users and groups that a policy is attached to. */
     private static List<String> holders(IdentityFiles files, String policy) throws CommandException, IOException {
         List<String> holders = new ArrayList<>();
         for (String user : files.names(IdentityFiles.USERS)) {
@@ -174,7 +174,11 @@ public final class PolicyCommands {
         run.out().println(String.join(",", user.getActionsList().stream().filter(action -> isFor(action, bucket)).toList()));
     }
 
-    /** Replaces the rights of a user in a bucket. @param access a list of the possible ones, or {@code none} */
+    /**
+     * Replaces a user's permissions on a bucket.
+     *
+     * @param access a comma-separated list of allowed actions, or {@code none}
+     */
     private static void setAccess(Identity.Builder user, String bucket, String access, List<String> possible) throws CommandException {
         Set<String> actions = new LinkedHashSet<>(user.getActionsList().stream().filter(action -> !isFor(action, bucket)).toList());
         for (String action : access.equals("none") ? List.<String>of() : List.of(access.split(","))) {

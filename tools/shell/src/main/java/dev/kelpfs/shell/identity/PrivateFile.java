@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The files with policies, identities and credentials that users name. */
+/** Reads and writes user-specified files that contain policies, identities and credentials. */
 public final class PrivateFile {
     private PrivateFile() {}
 
@@ -14,7 +14,7 @@ public final class PrivateFile {
         return Files.readString(file);
     }
 
-    /** Writes a new file, or replaces one; only its owner can read it. */
+    /** Creates or replaces a file that is readable only by its owner. */
     static void write(Path file, String text) throws IOException {
         OutputFile.write(file, true, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }

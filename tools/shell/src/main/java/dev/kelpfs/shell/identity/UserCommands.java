@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The commands {@code s3.user.*} and {@code s3.accesskey.*}. */
+/** The {@code s3.user.*} and {@code s3.accesskey.*} commands. */
 public final class UserCommands {
     private static final Flag NAME = Flag.text("name", "", "user name");
     private static final Flag USER = Flag.text("user", "", "user name");
@@ -66,8 +66,8 @@ public final class UserCommands {
     }
 
     /**
-     * The id of the account that owns what a user has. A user that only gateways know, from their own configuration, has its name as
-     * account.
+     * Returns the ID of the account that owns a user's resources. For a user defined only in the gateways' static
+     * configuration, this is the user name.
      */
     public static String account(CommandRun run, String name) throws CommandException, ServerCallException, IOException {
         Identity.Builder user = Identity.newBuilder();
@@ -77,7 +77,7 @@ public final class UserCommands {
         return user.getAccount().getId().isEmpty() ? name : user.getAccount().getId();
     }
 
-    /** Changes a user. */
+    /** An update to a user. */
     @FunctionalInterface
     interface Change {
         void apply(Identity.Builder user) throws CommandException;
@@ -91,14 +91,18 @@ public final class UserCommands {
         return user.build();
     }
 
-    /** A user without secrets, for output. */
+    /** Returns a user's fields for output, without secrets. */
     static Map<String, Object> shown(Identity user) {
         return Map.of("name", user.getName(), "disabled", user.getDisabled(), "actions", List.copyOf(user.getActionsList()),
                 "policies", List.copyOf(user.getPolicyNamesList()),
                 "accessKeys", user.getCredentialsList().stream().map(Credential::getAccessKey).toList());
     }
 
-    /** Refuses a key that somebody else has already. @param owner may have it */
+    /**
+     * Rejects an access key that belongs to another user.
+     *
+     * @param owner the user allowed to already have it
+     */
     static void requireNew(IdentityFiles files, String key, String owner) throws CommandException, IOException {
         for (String name : files.names(IdentityFiles.USERS)) {
             boolean isTaken = !name.equals(owner)
@@ -136,9 +140,9 @@ public final class UserCommands {
         delete(files(run), run.required("name"));
     }
 
-    /** Deletes a user, with all that would come back with the next one of this name. */
+    /** Deletes a user, along with everything that a future user with the same name would inherit. */
     static void delete(IdentityFiles files, String name) throws CommandException, IOException {
-        // They would get the rights of the next user with this name.
+        // Service accounts would inherit the permissions of a future user with this name.
         for (String id : files.names(IdentityFiles.SERVICE_ACCOUNTS)) {
             ServiceAccount.Builder account = ServiceAccount.newBuilder();
             boolean isOfUser = files.read(IdentityFiles.SERVICE_ACCOUNTS, id, account) && account.getParentUser().equals(name);

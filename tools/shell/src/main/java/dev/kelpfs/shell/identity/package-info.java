@@ -1,4 +1,4 @@
-/** Commands for users of the gateways, their keys and policies. Start at {@link dev.kelpfs.shell.identity.IdentityFiles}. */
+/** Commands for gateway users, access keys and policies. Start at {@link dev.kelpfs.shell.identity.IdentityFiles}. */
 @NullMarked
 package dev.kelpfs.shell.identity;
 

@@ -3,11 +3,14 @@ package dev.kelpfs.shell.parser;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A line: commands with {@code ;} between them, each of words. */
+/** Parses an input line into {@code ;}-separated commands, and commands into words. */
 public final class ShellLine {
     private ShellLine() {}
 
-    /** The commands of a line, without blank ones. A {@code ;} separates commands even inside quotes, as scripts expect. */
+    /**
+     * Splits a line into commands, skipping blank ones. A {@code ;} separates commands even inside quotes, as scripts
+     * expect.
+     */
     public static List<String> commands(String line) {
         List<String> commands = new ArrayList<>();
         for (String part : line.split(";")) {
@@ -17,10 +20,11 @@ public final class ShellLine {
     }
 
     /**
-     * Splits a command into words at spaces and tabs. Single and double quotes group, also inside a word; a backslash
-     * escapes the next character except in single quotes; a word of empty quotes is dropped.
+     * Splits a command into words on spaces and tabs. Single and double quotes group characters, even within a word; a
+     * backslash escapes the next character except in single quotes; a word that consists only of empty quotes is
+     * dropped.
      *
-     * @throws IllegalArgumentException if a quote is not closed or nothing follows a backslash
+     * @throws IllegalArgumentException on an unterminated quote or a trailing backslash
      */
     public static List<String> words(String command) {
         List<String> words = new ArrayList<>();

@@ -1,4 +1,4 @@
-/** Splits a line of the shell into commands and words. Pure. Source: docs/protocol/shell.md, Lines and commands. */
+/** Splits shell input into commands and words. Has no side effects. Source: docs/protocol/shell.md, Command syntax. */
 @NullMarked
 package dev.kelpfs.shell.parser;
 

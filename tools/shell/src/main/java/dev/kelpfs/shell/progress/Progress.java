@@ -8,8 +8,8 @@ import java.io.InputStream;
 import java.time.Duration;
 
 /**
- * The progress of some work, as {@link ProgressScreen} shows it: after half a second at a terminal, and then also while nothing is
- * reported. Any thread may report; {@link #close} ends it.
+ * Tracks the progress of a task for {@link ProgressScreen}. On a terminal it appears after half a second and keeps
+ * refreshing even without updates. Any thread may report progress; {@link #close} ends the display.
  */
 public final class Progress implements AutoCloseable {
     private static final Duration FIRST = Duration.ofMillis(500);
@@ -19,9 +19,9 @@ public final class Progress implements AutoCloseable {
     private final String things;
     private final boolean isForProgram;
     private final long startNanos;
-    /** So that time goes on in a line whose work is one long call to a server. */
+    /** Keeps the elapsed time ticking while the task is blocked in one long server call. */
     private final PeriodicTask repetition;
-    /** Guarded by this, as all below. */
+    /** Guarded by {@code this}, as are all fields below. */
     @GuardedBy("this")
     private long done;
     @GuardedBy("this")
@@ -47,33 +47,33 @@ public final class Progress implements AutoCloseable {
                 "progress display", Thread.ofVirtual().factory(), screen.ticker(), FIRST, this::show).start();
     }
 
-    /** Sets how much there is to do, which may be known only later. 0 is unknown. */
+    /** Sets the totals, which may become known only later; 0 means unknown. */
     public synchronized Progress of(long allThings, long allOfTheBytes) {
         all = allThings;
         allBytes = allOfTheBytes;
         return this;
     }
 
-    /** Reports the number of bytes since the start. */
+    /** Sets the number of bytes processed so far. */
     public synchronized void reached(long doneBytes) {
         bytes = doneBytes;
         show();
     }
 
-    /** Reports how many things are done since the start. */
+    /** Sets the number of items processed so far. */
     public synchronized void counted(long doneThings) {
         done = doneThings;
         show();
     }
 
-    /** Reports more of both. */
+    /** Adds to the processed item and byte counts. */
     public synchronized void add(long moreThings, long moreBytes) {
         done += moreThings;
         bytes += moreBytes;
         show();
     }
 
-    /** The same stream, whose bytes are reported when they are read. */
+    /** Wraps a stream so that bytes read from it are reported as progress. */
     public InputStream reading(InputStream stream) {
         return new FilterInputStream(stream) {
             @Override
@@ -102,7 +102,7 @@ public final class Progress implements AutoCloseable {
         shownNanos = screen.ticker().nanos();
     }
 
-    /** Erases the line. */
+    /** Erases the progress line. */
     @Override
     public void close() {
         repetition.stop();

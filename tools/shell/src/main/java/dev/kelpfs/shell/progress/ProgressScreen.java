@@ -11,35 +11,37 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a process shows its progress. A terminal has one line for it, which is replaced in place and erased at the end; a file or pipe gets
- * new lines. Safe for all threads.
+ * The progress display of a process. On a terminal it uses a single line, updated in place and erased at the end; on a
+ * file or pipe it appends lines. Thread-safe.
  */
 public final class ProgressScreen {
     private static final String START_OF_EMPTY_LINE = "\r\u001b[K";
-    /** The terminal cuts a long line off instead of going on in the next row, where it could not be erased. */
+    /** Disables line wrapping, since a wrapped line could not be erased. */
     private static final String CUT = "\u001b[?7l";
     private static final String WRAP = "\u001b[?7h";
 
     private static final Duration IN_PLACE = Duration.ofMillis(200);
     private static final Duration BETWEEN_LINES = Duration.ofSeconds(10);
-    /** For a program that shows the progress to somebody. */
+    /** Update interval for JSON output, which an application relays to its user. */
     private static final Duration BETWEEN_JSON = Duration.ofSeconds(1);
 
     private final PrintStream err;
     private final BooleanSupplier onTerminal;
     private final Ticker ticker;
-    /** How many works show their progress now. */
+    /** Number of tasks currently showing progress. */
     private volatile int open;
-    /** Guarded by this. Null until somebody has to know. */
+    /** Computed lazily; null until then. */
     @GuardedBy("this")
     private @Nullable Boolean isTerminal;
-    /** Guarded by this. Whether the terminal shows a line that has to be erased. */
+    /** True while the terminal shows a line that must be erased. */
     @GuardedBy("this")
     private boolean shown;
 
     /**
-     * @param err gets the progress; other output to the same terminal goes through {@link #beside}
-     * @param onTerminal whether that is a terminal; asked only for work that takes some time
+     * Creates a display.
+     *
+     * @param err receives the progress; other output to the same terminal must go through {@link #wrap}
+     * @param onTerminal whether {@code err} is a terminal; queried only for long-running tasks
      */
     public ProgressScreen(PrintStream err, BooleanSupplier onTerminal, Ticker ticker) {
         this.err = err;
@@ -48,17 +50,17 @@ public final class ProgressScreen {
     }
 
     /**
-     * Begins to show some work.
+     * Starts showing a task.
      *
-     * @param what names the work, at the start of the line
-     * @param things what is counted, as in "files"; empty if only bytes are
-     * @param isForProgram whether the lines in a file or pipe are JSON
+     * @param label task name at the start of the line
+     * @param unit what is counted, e.g. "files"; empty to count only bytes
+     * @param isJson whether lines written to a file or pipe are JSON
      */
     public Progress start(String what, String things, boolean isForProgram) {
         return new Progress(this, what, things, isForProgram);
     }
 
-    /** A stream to the same terminal: the line of the progress is erased before other text is written. */
+    /** Wraps a stream to the same terminal so that the progress line is erased before other text is written. */
     public OutputStream beside(OutputStream stream) {
         return new FilterOutputStream(stream) {
             @Override
@@ -68,7 +70,7 @@ public final class ProgressScreen {
 
             @Override
             public void write(byte[] bytes, int from, int length) throws IOException {
-                // Servers have no progress, so that one of their streams never waits for the other.
+                // Servers never show progress; skip the lock so that their streams never block each other.
                 if (open == 0) out.write(bytes, from, length);
                 else writeAlone(out, bytes, from, length);
             }
@@ -84,7 +86,7 @@ public final class ProgressScreen {
         return ticker;
     }
 
-    /** How long a line stays before the next one. */
+    /** Returns the interval between updates. */
     Duration pause(boolean isForProgram) {
         if (isTerminal()) return IN_PLACE;
         return isForProgram ? BETWEEN_JSON : BETWEEN_LINES;

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How far some work is at one moment, and the line that says so. Pure.
+ * A snapshot of a task's progress, and its rendering. Immutable.
  *
- * @param what names the work
- * @param things what is counted, as in "files"; empty if only bytes are
- * @param done how many of them are done
- * @param all how many there are; 0 if unknown
- * @param bytes how many bytes are done
- * @param allBytes how many there are; 0 if unknown
+ * @param label the task name
+ * @param itemUnit what is counted, e.g. "files"; empty to count only bytes
+ * @param done items processed
+ * @param total total items; 0 if unknown
+ * @param bytes bytes processed
+ * @param totalBytes total bytes; 0 if unknown
  * @param elapsed time since the start
  */
 public record ProgressState(String what, String things, long done, long all, long bytes, long allBytes, Duration elapsed) {
@@ -24,12 +24,12 @@ public record ProgressState(String what, String things, long done, long all, lon
     private static final double NANOS_PER_SECOND = 1e9;
     private static final long MAX_SECONDS_TOLD = 99 * 3600;
 
-    /** The same with another name. */
+    /** Returns a copy with a different label. */
     public ProgressState named(String name) {
         return new ProgressState(name, things, done, all, bytes, allBytes, elapsed);
     }
 
-    /** As one line, such as {@code copying: 1.0 GiB of 4.0 GiB, 25 %, 50.0 MiB/s, 1:01 left}. */
+    /** Formats the state as one line, such as {@code copying: 1.0 GiB of 4.0 GiB, 25 %, 50.0 MiB/s, 1:01 left}. */
     public String text() {
         List<String> parts = new ArrayList<>();
         if (!things.isEmpty()) parts.add(done + (all > 0 ? " of " + all : "") + " " + things);
@@ -43,20 +43,20 @@ public record ProgressState(String what, String things, long done, long all, lon
         return what + ": " + String.join(", ", parts);
     }
 
-    /** For programs: numbers that are not known are left out. */
+    /** Formats the state as JSON, omitting unknown values. */
     String json() {
         return JsonObject.of(json -> json.put("progress", what).putIfAny("things", things).put("done", done).putIfAny("all", all)
                 .put("bytes", bytes).putIfAny("allBytes", allBytes).put("seconds", elapsed.toSeconds())
                 .putIfAny("secondsLeft", secondsLeft()));
     }
 
-    /** How much is done, from 0 to 1; 0 also if nobody knows how much there is. */
+    /** Returns the completed fraction from 0 to 1, or 0 if the total is unknown. */
     private double share() {
         if (allBytes > 0) return Math.min(1, (double) bytes / allBytes);
         return all > 0 ? Math.min(1, (double) done / all) : 0;
     }
 
-    /** 0 if that is not known, or all is done. */
+    /** Returns the estimated seconds remaining; 0 if unknown or complete. */
     public long secondsLeft() {
         if (share() == 0) return 0;
         return Math.min(MAX_SECONDS_TOLD, Math.round(elapsed.toNanos() / NANOS_PER_SECOND * (1 - share()) / share()));

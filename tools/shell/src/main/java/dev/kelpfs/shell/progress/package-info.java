@@ -1,5 +1,5 @@
 /**
- * Shows how far a command is, for the shell and for the other sub-commands of {@code weed}. Start at
+ * Progress display for the shell and the other {@code weed} subcommands. Start at
  * {@link dev.kelpfs.shell.progress.ProgressScreen}.
  */
 @NullMarked

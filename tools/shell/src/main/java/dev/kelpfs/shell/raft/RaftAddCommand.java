@@ -12,7 +12,7 @@ import dev.kelpfs.wire.master.RaftAddServerRequest;
 import java.time.Duration;
 import java.util.List;
 
-/** {@code cluster.raft.add}. */
+/** The {@code cluster.raft.add} command. */
 public final class RaftAddCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("id", "", "HTTP address of the new master"),

@@ -9,9 +9,13 @@ import dev.kelpfs.wire.master.RaftListClusterServersRequest;
 import java.io.PrintStream;
 import java.util.List;
 
-/** The masters, as the leader lists them. */
+/** The Raft membership as reported by the leader. */
 record RaftMembers(List<Member> members) {
-    /** @param id name of the master in other commands */
+    /**
+     * One master.
+     *
+     * @param id the id that other commands use for it
+     */
     record Member(String id, String address, String suffrage, boolean leader) {}
 
     static RaftMembers ask(MasterRpc masters) throws ServerCallException {
@@ -22,7 +26,7 @@ record RaftMembers(List<Member> members) {
                 .toList());
     }
 
-    /** The master that the flag {@code -id} names. */
+    /** Returns the master given by the {@code -id} flag. */
     static ServerAddress requestedMaster(CommandRun run) throws CommandException {
         String id = run.required("id");
         try {
@@ -32,7 +36,7 @@ record RaftMembers(List<Member> members) {
         }
     }
 
-    /** True if there are several masters and this one leads. */
+    /** Returns whether there are several masters and the given one is the leader. */
     boolean leads(ServerAddress requestedMaster) {
         return members.size() > 1
                 && members.stream().anyMatch(member -> member.leader && ServerAddress.parse(member.id).isSameServer(requestedMaster));

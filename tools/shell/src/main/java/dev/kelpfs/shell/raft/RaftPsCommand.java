@@ -7,7 +7,7 @@ import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.util.List;
 
-/** {@code cluster.raft.ps}. */
+/** The {@code cluster.raft.ps} command. */
 public final class RaftPsCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(CommandRun.FORM));
 

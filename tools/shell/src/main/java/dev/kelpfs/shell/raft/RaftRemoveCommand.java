@@ -13,7 +13,7 @@ import dev.kelpfs.wire.master.RaftRemoveServerRequest;
 import java.time.Duration;
 import java.util.List;
 
-/** {@code cluster.raft.remove}. */
+/** The {@code cluster.raft.remove} command. */
 public final class RaftRemoveCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("id", "", "id of the master, as shown by cluster.raft.ps")));
@@ -54,7 +54,7 @@ public final class RaftRemoveCommand implements ShellCommand {
         RaftMembers.ask(masters).print(run.out());
     }
 
-    /** Transfers the leadership before the leader is removed, so that the cluster does not have to wait for an election. */
+    /** Transfers leadership before the leader is removed, so that the cluster does not have to wait for an election. */
     private static void handOver(MasterRpc masters) throws ServerCallException {
         masters.ask("leadership transfer", CHANGE,
                 stub -> stub.raftLeadershipTransfer(RaftLeadershipTransferRequest.getDefaultInstance()));

@@ -12,7 +12,7 @@ import dev.kelpfs.wire.master.RaftLeadershipTransferResponse;
 import java.time.Duration;
 import java.util.List;
 
-/** {@code cluster.raft.transferLeader}. */
+/** The {@code cluster.raft.transferLeader} command. */
 public final class RaftTransferLeaderCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("id", "", "id of the new leader, as shown by cluster.raft.ps; defaults to any other master"),

@@ -1,7 +1,7 @@
 /**
- * Commands that begin with {@code cluster.raft.}, one file each: list and change the masters. The masters decide; a
- * command only sends the request to the leader and shows the response. Source: docs/protocol/shell.md, Cluster
- * commands; docs/protocol/master.md, Members.
+ * The {@code cluster.raft.} commands, one per file, which list and change the master membership. The masters make the
+ * decisions; a command only sends the request to the leader and prints the response. Source: docs/protocol/shell.md,
+ * Cluster commands; docs/protocol/master.md, Membership.
  */
 @NullMarked
 package dev.kelpfs.shell.raft;

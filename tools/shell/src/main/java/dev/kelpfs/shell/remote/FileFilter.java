@@ -13,7 +13,7 @@ import java.nio.file.PathMatcher;
 import java.util.List;
 import java.util.regex.PatternSyntaxException;
 
-/** Chooses files by flags: names, sizes and ages. */
+/** Selects files by name, size and age according to flags. */
 final class FileFilter {
     static final List<Flag> FLAGS = List.of(
             Flag.text("include", "", "include only names that match this pattern, e.g. *.jpg"),
@@ -62,7 +62,7 @@ final class FileFilter {
                 && isAtLeast(cacheAge, "minCacheAge");
     }
 
-    /** Whether the name in a path is one of those that are asked for. */
+    /** Returns whether the file name in a path passes the include and exclude patterns. */
     boolean matchesName(String path) {
         return matches(Path.of(path.substring(path.lastIndexOf('/') + 1)));
     }

@@ -6,15 +6,18 @@ import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.RemoteEntry;
 import java.util.Optional;
 
-/** Decides how an entry is updated from its remote object. Pure. Source: docs/protocol/filer.md, Remote storage. */
+/**
+ * Decides how to update an entry from its remote object. Has no side effects. Source: docs/protocol/filer.md, Remote
+ * storage.
+ */
 final class MetadataRule {
-    /** What to do with the entry. */
+    /** The action to take on the entry. */
     enum Action {
         CREATE,
-        /** The object was replaced: the entry gets the new attributes, and the cached content is deleted. */
+        /** The object was overwritten: update the entry's attributes and drop the cached content. */
         UPDATE,
         SAME,
-        /** The file was changed or created locally, so it stays. */
+        /** The file was created or modified locally, so keep it. */
         KEEP,
         DELETE,
         /** The key is not a valid path. */
@@ -32,7 +35,7 @@ final class MetadataRule {
         return isSame ? Action.SAME : Action.UPDATE;
     }
 
-    /** Whether a file came from a remote storage and was not changed here since. */
+    /** Returns whether a file came from remote storage and has not been modified locally. */
     static boolean isUnchanged(Entry file) {
         return !file.getIsDirectory() && !RemoteMounts.isChangedHere(file);
     }

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Updates the entries below a mounted directory from the listing of the bucket. Content is not fetched. */
+/** Syncs the entries under a mounted directory with the bucket listing, without fetching content. */
 final class MetadataSync {
     private static final int FILE_MODE = 0660;
     private static final int PAGE = 1000;
@@ -36,11 +36,15 @@ final class MetadataSync {
     private final Location location;
     private final Map<Action, Integer> counts = new EnumMap<>(Action.class);
     private final Set<String> seen = new HashSet<>();
-    /** Entries of the directory that was looked up last; objects of one directory come together. */
+    /** Caches the entries of the last directory looked up, since a directory's objects are listed together. */
     private String openDirectory = "";
     private Map<String, Entry> openEntries = Map.of();
 
-    /** @param location of the objects; its key is the prefix of theirs */
+    /**
+     * Creates a sync.
+     *
+     * @param location the remote location; its key is the objects' key prefix
+     */
     MetadataSync(FilerClient filer, RemoteStorage storage, String directory, Location location) {
         this.filer = filer;
         this.storage = storage;
@@ -49,8 +53,10 @@ final class MetadataSync {
     }
 
     /**
-     * @param deletes whether to delete files whose objects do not exist any more; locally changed files are never deleted
-     * @param watcher is told of each object
+     * Runs the sync.
+     *
+     * @param deletes whether to delete files whose objects no longer exist; locally modified files are never deleted
+     * @param watcher called for each object
      */
     Map<Action, Integer> run(boolean deletes, Runnable watcher) throws IOException {
         storage.list(location.bucket(), location.key(), object -> {
@@ -63,7 +69,7 @@ final class MetadataSync {
 
     private void take(RemoteObject object) throws IOException {
         String below = object.key().substring(location.key().length());
-        // Some programs store an empty directory as a key that ends with a slash.
+        // Some clients store an empty directory as a key with a trailing slash.
         if (below.isEmpty() || below.endsWith("/")) return;
         String path = directory + "/" + below;
         if (!isPath(path)) {
@@ -76,7 +82,10 @@ final class MetadataSync {
         if (action == Action.CREATE || action == Action.UPDATE) write(path, object);
     }
 
-    /** A storage can have keys with names that no file has, such as {@code ..}, or far too long ones. */
+    /**
+     * Returns whether a key maps to a valid path. Remote keys may contain segments such as {@code ..} or overly long
+     * names.
+     */
     private static boolean isPath(String path) {
         try {
             return EntryPath.parse(path).toString().equals(path);

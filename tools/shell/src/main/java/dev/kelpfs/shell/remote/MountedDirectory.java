@@ -15,32 +15,32 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A directory at or below a mount, for the commands that work on one.
+ * A mount point or a directory under one, for the commands that operate on it.
  *
- * @param location of its objects; the key is the prefix of theirs, with a slash at its end unless it is empty
+ * @param location the remote location; its key is the objects' key prefix, with a trailing slash unless empty
  */
 record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String path, Location location) {
     private static final int PAGE = 1000;
 
-    /** Work on a directory. */
+    /** An operation on a directory. */
     @FunctionalInterface
     interface Work {
         void run(MountedDirectory directory) throws IOException, CommandException;
     }
 
-    /** Takes a file with its path. */
+    /** Receives a file and its parent directory. */
     @FunctionalInterface
     interface FileVisitor {
         void visit(String directory, Entry file) throws IOException;
     }
 
-    /** Runs a command that has the flag {@code -dir}. */
+    /** Runs a command on the directory given by {@code -dir}. */
     static void run(CommandRun run, Work work) throws CommandException, ServerCallException {
         run.refuseArguments();
         run(run, List.of(path(run)), work);
     }
 
-    /** Runs a command that works on all mounts if {@code -dir} is empty. */
+    /** Runs a command on the directory given by {@code -dir}, or on all mounts if it is empty. */
     static void runOnAll(CommandRun run, Work work) throws CommandException, ServerCallException {
         run.refuseArguments();
         if (!run.flags().text("dir").isEmpty()) {
@@ -70,7 +70,7 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
         }
     }
 
-    /** The value of {@code -dir}, without a slash at its end. */
+    /** Returns the value of {@code -dir} without a trailing slash. */
     static String path(CommandRun run) throws CommandException {
         String path = run.required("dir");
         while (path.length() > 1 && path.endsWith("/")) path = path.substring(0, path.length() - 1);
@@ -80,7 +80,7 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
         return path;
     }
 
-    /** Updates the entries from the remote storage, and prints a summary. */
+    /** Syncs the entries with the remote storage and prints a summary. */
     void syncNames(CommandRun run, boolean deletes) throws IOException, CommandException {
         try (RemoteStorage storage = definitions.open(location.storage()); Progress progress = run.progress("syncing metadata", "objects")) {
             Map<Action, Integer> counts = new MetadataSync(filer, storage, path, location).run(deletes, () -> progress.add(1, 0));
@@ -90,7 +90,7 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
         }
     }
 
-    /** The ETags of the objects that the storage has now, by the paths of their files. */
+    /** Returns the current ETags of the remote objects, keyed by local path. */
     Map<String, String> objects() throws IOException, CommandException {
         Map<String, String> etags = new HashMap<>();
         try (RemoteStorage storage = definitions.open(location.storage())) {
@@ -100,7 +100,7 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
         return etags;
     }
 
-    /** Visits all files at and below the directory. */
+    /** Visits all files under the directory, recursively. */
     void visit(FileVisitor visitor) throws IOException {
         visit(path, visitor);
     }

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code remote.cache}. Source: docs/protocol/shell.md, Commands of the shell. */
+/** The {@code remote.cache} command. Source: docs/protocol/shell.md, Command overview. */
 public final class RemoteCacheCommand implements ShellCommand {
     @Override
     public String name() {
@@ -58,7 +58,7 @@ public final class RemoteCacheCommand implements ShellCommand {
     }
 
     private static void fetch(CommandRun run, MountedDirectory directory, FileFilter filter) throws IOException, CommandException {
-        // Reading the names twice costs little beside the contents, and tells how long these take.
+        // Listing twice is cheap compared to fetching content, and gives the totals for the time estimate.
         long[] all = new long[2];
         directory.visit(missing(filter, (_, file) -> {
             all[0]++;
@@ -84,7 +84,7 @@ public final class RemoteCacheCommand implements ShellCommand {
         if (!failed.isEmpty()) throw new CommandException("failed to fetch " + failed.size() + " files");
     }
 
-    /** Visits only files that match and have no local copy. */
+    /** Wraps a visitor so that it sees only matching files that are not cached. */
     private static MountedDirectory.FileVisitor missing(FileFilter filter, MountedDirectory.FileVisitor visitor) {
         return (parent, file) -> {
             boolean isHere = file.getChunksCount() > 0 || file.getContent().size() > 0 || file.getRemoteEntry().getRemoteSize() == 0;

@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** {@code remote.configure}. Source: docs/protocol/shell.md, Commands of the shell. */
+/** The {@code remote.configure} command. Source: docs/protocol/shell.md, Command overview. */
 public final class RemoteConfigureCommand implements ShellCommand {
-    /** Flags whose fields in {@link RemoteConf} have another prefix. */
+    /** Flag prefixes that differ from their field prefix in {@link RemoteConf}. */
     private static final Map<String, String> PREFIXES = Map.of("b2", "backblaze");
-    /** Flags whose fields have another name. */
+    /** Flags whose field has a different name. */
     private static final Map<String, String> FIELDS =
             Map.of("gcs.appCredentialsFile", "gcs_google_application_credentials", "gcs.projectId", "gcs_project_id");
     private static final List<String> KEYS = List.of("access_key", "secret_key", "endpoint", "region");
@@ -97,7 +97,7 @@ public final class RemoteConfigureCommand implements ShellCommand {
         }
     }
 
-    /** The flag {@code a.b_c} is the field {@code a_b_c}. */
+    /** Builds the configuration from flags; flag {@code a.b_c} maps to field {@code a_b_c}. */
     private RemoteConf definition(FlagValues flags) throws CommandException, IOException {
         String type = flags.text("type");
         if (!type.equals("s3") && !PROVIDERS.containsKey(type)) {
@@ -114,14 +114,14 @@ public final class RemoteConfigureCommand implements ShellCommand {
             storage.setField(target, target.getJavaType() == JavaType.BOOLEAN ? flags.isOn(flag.name()) : flags.text(flag.name()));
         }
         String credentials = storage.getGcsGoogleApplicationCredentials();
-        // Filers need what is in the file, and may run elsewhere.
+        // Embed the file's contents, since filers need them and may run on other hosts.
         if (!credentials.isEmpty() && !credentials.strip().startsWith("{")) {
             storage.setGcsGoogleApplicationCredentials(PrivateFile.read(LocalPath.of(credentials)));
         }
         return checked(storage.build());
     }
 
-    /** A definition that cannot be used is refused here, and not when somebody mounts it. Nothing is sent. */
+    /** Validates a configuration now rather than at mount time. No request is sent. */
     private static RemoteConf checked(RemoteConf storage) throws CommandException, IOException {
         try {
             RemoteStorages.open(storage, EndpointPolicy.ANY).close();

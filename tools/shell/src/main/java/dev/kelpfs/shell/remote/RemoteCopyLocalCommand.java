@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code remote.copy.local}. Source: docs/protocol/shell.md, Commands of the shell. */
+/** The {@code remote.copy.local} command. Source: docs/protocol/shell.md, Command overview. */
 public final class RemoteCopyLocalCommand implements ShellCommand {
     @Override
     public String name() {
@@ -66,7 +66,7 @@ public final class RemoteCopyLocalCommand implements ShellCommand {
         }
     }
 
-    /** Work on one path. */
+    /** An operation on one path. */
     @FunctionalInterface
     private interface Work {
         void run(String path) throws IOException;

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The remote storages and mounts that are configured below {@code /etc/remote} of a filer. */
+/** The remote storage and mount configuration under a filer's {@code /etc/remote}. */
 final class RemoteDefinitions {
     private static final int MODE = 0600;
     private static final int PAGE = 1000;
@@ -52,7 +52,11 @@ final class RemoteDefinitions {
         }
     }
 
-    /** @throws CommandException if there is no such storage */
+    /**
+     * Opens a remote storage by name.
+     *
+     * @throws CommandException if it is not configured
+     */
     RemoteStorage open(String name) throws IOException, CommandException {
         Optional<Entry> file = filer.find(RemoteMounts.DIRECTORY + "/" + name + RemoteMounts.CONFIGURATION_SUFFIX);
         if (file.isEmpty()) throw new CommandException("remote storage " + name + " not found; use remote.configure to list or create one");

@@ -8,7 +8,7 @@ import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.util.List;
 
-/** {@code remote.meta.sync}. Source: docs/protocol/shell.md, Commands of the shell. */
+/** The {@code remote.meta.sync} command. Source: docs/protocol/shell.md, Command overview. */
 public final class RemoteMetaSyncCommand implements ShellCommand {
     @Override
     public String name() {

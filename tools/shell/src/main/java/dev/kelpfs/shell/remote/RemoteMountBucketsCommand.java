@@ -19,9 +19,9 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** {@code remote.mount.buckets}. Source: docs/protocol/shell.md, Commands of the shell. */
+/** The {@code remote.mount.buckets} command. Source: docs/protocol/shell.md, Command overview. */
 public final class RemoteMountBucketsCommand implements ShellCommand {
-    /** What {@code weed filer.remote.gateway} adds to the names of buckets that it makes. */
+    /** Suffix that {@code weed filer.remote.gateway} appends to the names of buckets that it creates. */
     private static final Pattern RANDOM_SUFFIX = Pattern.compile("-\\d{4}$");
 
     @Override

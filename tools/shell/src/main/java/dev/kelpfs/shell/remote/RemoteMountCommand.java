@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** {@code remote.mount}. Source: docs/protocol/shell.md, Commands of the shell. */
+/** The {@code remote.mount} command. Source: docs/protocol/shell.md, Command overview. */
 public final class RemoteMountCommand implements ShellCommand {
     /** File mode of a new directory. */
     private static final int DIRECTORY_MODE = 1 << 31 | 0771;
-    /** Where a file is looked for that shows whether the filer can read the storage, and its size. */
+    /** Limits on the search for a probe file, which verifies that the filer can read the remote storage. */
     private static final int PROBED_NAMES = 1000;
     private static final int PROBED_DEPTH = 10;
     private static final long PROBED_BYTES = 1 << 20;
@@ -84,7 +84,11 @@ public final class RemoteMountCommand implements ShellCommand {
         return location.getName() + "/" + location.getBucket() + location.getPath();
     }
 
-    /** @param mayHaveFiles whether the directory may have some already */
+    /**
+     * Mounts a remote location.
+     *
+     * @param mayHaveFiles whether the directory may be non-empty
+     */
     static void mount(
             CommandRun run, FilerClient filer, RemoteDefinitions definitions, String path, RemoteStorageLocation location,
             boolean mayHaveFiles) throws IOException, CommandException {
@@ -104,7 +108,10 @@ public final class RemoteMountCommand implements ShellCommand {
         requireReadable(filer, path);
     }
 
-    /** The shell has read the names itself. The filer fetches the contents, and may not reach the storage, or not be allowed to. */
+    /**
+     * Verifies that the filer can fetch content. The shell listed the bucket itself, but the filer may lack network
+     * access or permission.
+     */
     private static void requireReadable(FilerClient filer, String path) throws IOException, CommandException {
         Optional<String> probe = smallFile(filer, path);
         if (probe.isEmpty()) return;
@@ -115,7 +122,7 @@ public final class RemoteMountCommand implements ShellCommand {
         }
     }
 
-    /** A file that is quickly fetched; looks only at the first names of a few directories. */
+    /** Finds a file that is quick to fetch, checking only the first entries of a few directories. */
     private static Optional<String> smallFile(FilerClient filer, String path) throws IOException {
         String directory = path;
         for (int depth = 0; depth < PROBED_DEPTH; depth++) {
@@ -137,7 +144,7 @@ public final class RemoteMountCommand implements ShellCommand {
         if (filer.find(path).isPresent()) return;
         int slash = path.lastIndexOf('/');
         Instant now = run.session().clock().instant();
-        // Deletions before this moment are not passed on to the storage.
+        // Deletions before this time are not propagated to the remote storage.
         FuseAttributes.Builder attributes = FuseAttributes.newBuilder().setFileMode(DIRECTORY_MODE).setMtime(now.getEpochSecond())
                 .setCrtime(now.getEpochSecond()).setCrtimeNs(now.getNano());
         Entry directory = Entry.newBuilder().setName(path.substring(slash + 1)).setIsDirectory(true)

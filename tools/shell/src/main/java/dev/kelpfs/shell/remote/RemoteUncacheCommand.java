@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** {@code remote.uncache}. Source: docs/protocol/shell.md, Commands of the shell. */
+/** The {@code remote.uncache} command. Source: docs/protocol/shell.md, Command overview. */
 public final class RemoteUncacheCommand implements ShellCommand {
     @Override
     public String name() {
@@ -74,7 +74,7 @@ public final class RemoteUncacheCommand implements ShellCommand {
         });
     }
 
-    /** Refused if the file was changed since it was listed. */
+    /** Builds the eviction request, which is rejected if the file was modified after it was listed. */
     private static UpdateEntryRequest request(String directory, Entry file) {
         Entry without = file.toBuilder().clearChunks()
                 .setRemoteEntry(file.getRemoteEntry().toBuilder().setLastLocalSyncTsNs(0)).build();

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** {@code remote.unmount}. Source: docs/protocol/shell.md, Commands of the shell. */
+/** The {@code remote.unmount} command. Source: docs/protocol/shell.md, Command overview. */
 public final class RemoteUnmountCommand implements ShellCommand {
     private static final int MAX_LISTED = 10;
     private static final int PAGE = 1000;
@@ -63,7 +63,7 @@ public final class RemoteUnmountCommand implements ShellCommand {
             if (!onlyHere.isEmpty() && !isForced) {
                 throw new CommandException(onlyHere.size() + " files have local changes that were not written back, or were deleted or overwritten in " + directory.location().storage() + ", including " + String.join(", ", onlyHere.stream().limit(MAX_LISTED).toList()) + "; run weed filer.remote.sync, or use -force to unmount and keep them");
             }
-            // The mount is removed first, so that the deletion of the files is not replicated to the storage.
+            // Remove the mount first, so that the file deletions are not replicated to the remote storage.
             directory.definitions().unmount(directory.path());
             try (Progress progress = run.progress("removing", "entries")) {
                 remove(directory.filer(), directory.path(), onlyHere, progress);
@@ -71,7 +71,11 @@ public final class RemoteUnmountCommand implements ShellCommand {
         });
     }
 
-    /** The paths of files whose content the storage does not have. @param isForced whether it may be out of reach */
+    /**
+     * Returns the paths of files whose content exists only locally.
+     *
+     * @param isForced whether to tolerate an unreachable remote storage
+     */
     private static Set<String> onlyHere(MountedDirectory directory, boolean isForced) throws IOException, CommandException {
         Set<String> changed = new LinkedHashSet<>();
         Map<String, String> cached = new LinkedHashMap<>();
@@ -93,7 +97,7 @@ public final class RemoteUnmountCommand implements ShellCommand {
         return changed;
     }
 
-    /** Removes the files that came from the storage, and then empty directories. */
+    /** Removes the files that came from the remote storage, and then any empty directories. */
     private static void remove(FilerClient filer, String directory, Set<String> kept, Progress progress) throws IOException {
         String last = "";
         List<Entry> page;
@@ -111,7 +115,7 @@ public final class RemoteUnmountCommand implements ShellCommand {
 
     private static void delete(FilerClient filer, String directory, Entry entry) throws IOException {
         try {
-            // A file that is changed meanwhile stays.
+            // Keep a file that is modified concurrently.
             filer.delete(DeleteEntryRequest.newBuilder()
                     .setDirectory(directory).setName(entry.getName()).setIsDeleteData(true)
                     .setIfNotModifiedAfter(entry.getIsDirectory() ? 0 : entry.getAttributes().getMtime())

@@ -1,6 +1,6 @@
 /**
- * Commands that mount remote storages: {@code remote.*}. {@code RemoteDefinitions} reads and writes their configuration
- * at the filer.
+ * The {@code remote.*} commands, which mount remote storage. {@code RemoteDefinitions} reads and writes their
+ * configuration in the filer.
  */
 @NullMarked
 package dev.kelpfs.shell.remote;

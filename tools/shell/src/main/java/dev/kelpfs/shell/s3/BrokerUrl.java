@@ -12,22 +12,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Addresses of brokers as their clients write them, such as {@code amqps://user:password@host:port/virtual-host}.
+ * Parses broker URLs in the form that broker clients use, such as {@code amqps://user:password@host:port/virtual-host}.
  *
  * <p>Source: https://www.rabbitmq.com/docs/uri-spec, https://docs.nats.io/using-nats/developer/connecting.
  */
 final class BrokerUrl {
-    /** The schemes of a kind: in plain text, and encrypted. */
+    /** The plaintext and TLS schemes of each broker type. */
     private static final Map<String, List<String>> SCHEMES = Map.of("nats", List.of("nats", "tls"), "amqp", List.of("amqp", "amqps"));
 
     private BrokerUrl() {}
 
     /**
-     * The settings that such an address stands for, by their names.
+     * Returns the settings encoded in a URL, keyed by name.
      *
-     * @param kind of the target
-     * @param text several have commas between them, and differ in the host only
-     * @throws CommandException if it is none; the message does not show it, as it may have a password
+     * @param kind the target type
+     * @param text one or more comma-separated URLs, which may differ only in the host
+     * @throws CommandException if it is invalid; the message omits the URL, which may contain a password
      */
     static Map<String, String> settings(String kind, String text) throws CommandException {
         List<String> schemes = SCHEMES.get(kind);
@@ -58,12 +58,16 @@ final class BrokerUrl {
             boolean isPlain = url.getRawQuery() == null && url.getRawFragment() == null && (hasPath || url.getRawPath().length() < 2);
             if (url.getHost() != null && schemes.contains(url.getScheme()) && isPlain) return url;
         } catch (URISyntaxException wrong) {
-            // The message below says enough, and that of the exception has the whole text.
+            // Drop the exception: its message contains the whole URL, and the one below is sufficient.
         }
         throw new CommandException("-url must have the form " + schemes.getFirst() + "://user:password@host:port" + (hasPath ? "/virtual-host" : "") + "; use " + schemes.getLast() + ":// for TLS");
     }
 
-    /** @param user nothing, a name with a password, or a token of NATS */
+    /**
+     * Parses the user info of a URL.
+     *
+     * @param user null, a username and password, or a NATS token
+     */
     private static Map<String, String> login(String kind, @Nullable String user) {
         Map<String, String> settings = new HashMap<>();
         if (user == null) return settings;

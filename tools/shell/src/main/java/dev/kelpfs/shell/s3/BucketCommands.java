@@ -25,7 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The commands that create, list, change and delete buckets. */
+/** Commands that create, list, configure and delete buckets. */
 public final class BucketCommands {
     private static final Flag NAME = Flag.text("name", "", "bucket name");
     private static final String ENABLED = "Enabled";
@@ -58,7 +58,7 @@ public final class BucketCommands {
                 VersionsAudit.command());
     }
 
-    /** The size of each collection that belongs to a bucket. */
+    /** Returns the totals of each bucket's collection. */
     static Map<String, CollectionTotals.Total> sizes(CommandRun run) throws ServerCallException {
         Map<String, CollectionTotals.Total> sizes = new HashMap<>();
         String group = run.session().filerGroup().isEmpty() ? "" : run.session().filerGroup() + "_";

@@ -11,7 +11,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The buckets of a filer: directories with settings in their attributes. Source: docs/protocol/s3.md, Buckets on the filer. */
+/**
+ * A filer's buckets, which are directories with their settings stored in extended attributes. Source:
+ * docs/protocol/s3.md, Buckets on the filer.
+ */
 final class Buckets {
     static final String CREATOR = "s3-identity-id";
     static final String OWNER = "Seaweed-X-Amz-Owner";
@@ -36,7 +39,7 @@ final class Buckets {
         return filer;
     }
 
-    /** The parent of all buckets. */
+    /** Returns the parent directory of all buckets. */
     String directory() {
         return directory;
     }
@@ -59,7 +62,7 @@ final class Buckets {
         return buckets;
     }
 
-    /** The bucket that {@code -name} names. */
+    /** Returns the bucket given by {@code -name}. */
     Entry required(CommandRun run) throws CommandException, IOException {
         String name = run.required("name");
         if (name.contains("/") || name.startsWith(".")) throw new CommandException("invalid bucket name \"" + name + "\"");

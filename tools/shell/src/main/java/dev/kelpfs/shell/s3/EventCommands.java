@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The command for the targets of bucket events. Source: docs/protocol/s3.md, Events. */
+/** The command that manages bucket event notification targets. Source: docs/protocol/s3.md, Events. */
 public final class EventCommands {
     private static final String DIRECTORY = "/etc/s3/events";
     private static final String DELIVERIES = "/etc/s3/event-deliveries";
@@ -33,7 +33,7 @@ public final class EventCommands {
     private static final int PAGE = 1000;
     private static final String RULES = "s3-bucket-notification-configuration-xml";
 
-    /** The settings of each kind, by the names that they have in {@code notification.toml}. */
+    /** The settings of each target type, named as in {@code notification.toml}. */
     private static final Map<String, List<String>> SETTINGS = Map.of(
             "webhook", List.of("endpoint", "bearer_token", "timeout_seconds"),
             "kafka", List.of(
@@ -118,7 +118,7 @@ public final class EventCommands {
         }
         ByteString content = ByteString.copyFromUtf8(json.toString());
         long now = run.session().clock().instant().getEpochSecond();
-        // Deliveries begin when the target was made, not when it was changed.
+        // Delivery starts from the target's creation time, so preserve it across updates.
         long made = filer.find(path(name)).map(old -> old.getAttributes().getCrtime()).orElse(now);
         filer.create(CreateEntryRequest.newBuilder().setDirectory(DIRECTORY).setEntry(Entry.newBuilder()
                 .setName(name + END).setContent(content).setAttributes(FuseAttributes.newBuilder()
@@ -164,7 +164,7 @@ public final class EventCommands {
             shown.put("arn", arn(name, String.valueOf(shown.get("kind"))));
             Optional<Entry> delivery = filer.find(DELIVERIES + "/" + name);
             String position = delivery.map(found -> Buckets.text(found, "position")).orElse("");
-            // An idle target is up to some seconds behind, as its position is not written all the time.
+            // An idle target may appear a few seconds behind, because its position is saved only periodically.
             if (position.matches("[0-9]{1,18}|[1-8][0-9]{18}")) {
                 shown.put("sentUntil", Instant.EPOCH.plusNanos(Long.parseLong(position)).toString());
                 shown.put("secondsBehind", Math.max(0, Duration.ofNanos(latest - Long.parseLong(position)).toSeconds()));

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The commands for quotas, unfinished uploads and limits of requests. */
+/** Commands for quotas, incomplete multipart uploads and request limits. */
 public final class LimitCommands {
     private static final String BREAKER = "/etc/s3/circuit_breaker.json";
     private static final int BREAKER_MODE = 0644;
@@ -79,7 +79,7 @@ public final class LimitCommands {
         run.out().println("bucket quota: " + (Math.abs(quota) >> 20) + "MiB" + (quota < 0 ? " (disabled)" : ""));
     }
 
-    /** Takes back a rule of {@code s3.bucket.quota.enforce}. */
+    /** Clears a read-only rule set by {@code s3.bucket.quota.enforce}. */
     private static void release(Buckets buckets, String bucket) throws CommandException, IOException {
         String prefix = buckets.path(bucket) + "/";
         PathRulesText.change(buckets.filer(), rules -> rules.getLocationsList().stream()
@@ -118,7 +118,7 @@ public final class LimitCommands {
         }
     }
 
-    /** The rule of a prefix; an empty one if there is none. */
+    /** Returns the rule for a prefix, or an empty rule if there is none. */
     private static PathConf rule(FilerConf rules, String prefix) {
         return rules.getLocationsList().stream().filter(each -> each.getLocationPrefix().equals(prefix)).findFirst()
                 .orElse(PathConf.newBuilder().setLocationPrefix(prefix).build());
@@ -162,7 +162,11 @@ public final class LimitCommands {
         if (isChanging && !applies) run.err().println("dry run: no changes saved; use -apply to save them");
     }
 
-    /** The limits as the command wants them. @param now the JSON that is stored; empty for none */
+    /**
+     * Returns the limits with the command's changes applied.
+     *
+     * @param now the stored JSON; empty if there is none
+     */
     private static byte[] limits(CommandRun run, byte[] now) throws CommandException, IOException {
         S3CircuitBreakerConfig.Builder limits = S3CircuitBreakerConfig.newBuilder();
         if (now.length > 0) JsonFormat.parser().ignoringUnknownFields().merge(new String(now, StandardCharsets.UTF_8), limits);
@@ -175,7 +179,7 @@ public final class LimitCommands {
         for (String bucket : buckets) {
             limits.putBuckets(bucket, changed(run, limits.getBucketsOrDefault(bucket, S3CircuitBreakerOptions.getDefaultInstance())));
         }
-        // Without the global switch no limit holds.
+        // No limit takes effect unless the global switch is on.
         if (limits.getBucketsCount() > 0 && !limits.hasGlobal()) limits.getGlobalBuilder().setEnabled(true);
         if (!buckets.isEmpty() && !limits.getGlobal().getEnabled() && !deletes && !run.flags().isOn("disable")) {
             throw new CommandException("all limits were disabled with -global -disable; use -global -delete to undo that");
@@ -205,7 +209,7 @@ public final class LimitCommands {
         return changed.build();
     }
 
-    /** The limit in requests or bytes. */
+    /** Parses a limit into requests or bytes. */
     private static long value(String text, String type) throws CommandException {
         if (!text.matches("[1-9][0-9]{0,11}")) throw new CommandException("-values must be positive integers, got " + text);
         return type.equals("MB") ? Long.parseLong(text) << 20 : Long.parseLong(text);

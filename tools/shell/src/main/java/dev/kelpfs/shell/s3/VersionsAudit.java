@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * {@code s3.versions.audit}: compares the directories of versions with what they say about the latest one.
+ * The {@code s3.versions.audit} command, which checks each versions directory against its latest-version pointer.
  *
  * <p>Source: docs/protocol/s3.md, Versions on the filer.
  */
@@ -31,7 +31,7 @@ final class VersionsAudit {
     private static final String SUFFIX = ".versions";
     private static final String LATEST = "Seaweed-X-Amz-Latest-Version-";
     private static final String NULL_IS_LATEST = "Seaweed-X-Amz-Null-Version-Is-Latest";
-    /** A directory with one of these attributes is an object itself. */
+    /** A directory with one of these attributes is itself an object. */
     private static final List<String> OBJECT = List.of("Kelp-Folder-Marker", "Seaweed-X-Amz-ETag");
 
     private final Buckets buckets;
@@ -44,14 +44,14 @@ final class VersionsAudit {
         this.heals = heals;
     }
 
-    /** What is known about the latest version of an object. */
+    /** The state of an object's latest-version pointer. */
     private enum State {
         CLEAN,
-        /** The directory names a version that is gone. */
+        /** The pointer refers to a version that no longer exists. */
         STRANDED,
-        /** There are versions, and the directory names none. Readers look for the newest. */
+        /** Versions exist, but there is no pointer. Readers fall back to the newest version. */
         UNNAMED,
-        /** There are no versions. */
+        /** The directory contains no versions. */
         EMPTY;
 
         String text() {
@@ -96,7 +96,10 @@ final class VersionsAudit {
         totals.forEach((state, count) -> run.out().println(state + ": " + count));
     }
 
-    /** Buckets, and some objects, are directories too, and may have such a name. */
+    /**
+     * Returns whether an entry is a versions directory. Buckets and some objects are also directories and may have the
+     * same suffix.
+     */
     private boolean isOfVersions(String parent, Entry entry) {
         boolean isObject = entry.getChunksCount() > 0 || !entry.getContent().isEmpty() || !entry.getAttributes().getMime().isEmpty()
                 || OBJECT.stream().anyMatch(entry::containsExtended);
@@ -119,11 +122,15 @@ final class VersionsAudit {
         return buckets.filer().find(EntryWalk.join(path, latest)).isPresent() ? State.CLEAN : State.STRANDED;
     }
 
-    /** @return false if there was nothing to mend, or a gateway has changed the versions meanwhile */
+    /**
+     * Repairs a versions directory.
+     *
+     * @return false if there was nothing to repair, or a gateway modified the versions concurrently
+     */
     private boolean heal(String parent, Entry folder, State state) throws IOException {
         try {
             switch (state) {
-                // Not with its contents, so that a version which has just been written stays.
+                // Not recursive, so that a version that was just written survives.
                 case EMPTY -> buckets.filer().delete(
                         DeleteEntryRequest.newBuilder().setDirectory(parent).setName(folder.getName()).build());
                 case STRANDED -> buckets.filer().update(withoutLatest(parent, folder));

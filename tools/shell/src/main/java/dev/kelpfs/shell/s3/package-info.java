@@ -1,4 +1,4 @@
-/** Commands for buckets and for limits of S3 gateways. Start at {@link dev.kelpfs.shell.s3.BucketCommands}. */
+/** Commands for buckets and S3 gateway limits. Start at {@link dev.kelpfs.shell.s3.BucketCommands}. */
 @NullMarked
 package dev.kelpfs.shell.s3;
 

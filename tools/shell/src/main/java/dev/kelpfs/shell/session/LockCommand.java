@@ -5,7 +5,7 @@ import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 
-/** {@code lock}. */
+/** The {@code lock} command. */
 public final class LockCommand implements ShellCommand {
     @Override
     public String name() {

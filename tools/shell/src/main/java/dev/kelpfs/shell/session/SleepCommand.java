@@ -5,7 +5,7 @@ import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.time.Duration;
 
-/** {@code sleep}. */
+/** The {@code sleep} command. */
 public final class SleepCommand implements ShellCommand {
     private static final int MAX_SECONDS = 7 * 24 * 3600;
 

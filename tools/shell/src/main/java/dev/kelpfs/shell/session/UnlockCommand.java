@@ -5,7 +5,7 @@ import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 
-/** {@code unlock}. */
+/** The {@code unlock} command. */
 public final class UnlockCommand implements ShellCommand {
     @Override
     public String name() {

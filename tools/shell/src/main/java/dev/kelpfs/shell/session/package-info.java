@@ -1,4 +1,4 @@
-/** Commands about the session itself, one file each: the lock, waiting. Source: docs/protocol/shell.md, Lock and sleep. */
+/** Session commands, one per file: locking and sleeping. Source: docs/protocol/shell.md, Lock and sleep. */
 @NullMarked
 package dev.kelpfs.shell.session;
 

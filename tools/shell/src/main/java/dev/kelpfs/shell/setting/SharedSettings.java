@@ -16,20 +16,22 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A file with settings that several shells may change at the same time. None of them loses what another has stored.
+ * A settings file that several shells may update concurrently without losing each other's changes.
  *
- * @param path absolute
- * @param mode permissions of the file
+ * @param path absolute path
+ * @param mode file permissions
  */
 public record SharedSettings(FilerClient filer, String path, int mode) {
     private static final int ATTEMPTS = 20;
 
-    /** A change of the whole content, which may be run again with a newer one. */
+    /** An update to the whole content, which may be retried against newer content. */
     @FunctionalInterface
     public interface Change {
         /**
-         * @param now empty if there is no file
-         * @return what will be stored; nothing is if it is the same
+         * Applies the update.
+         *
+         * @param current the current content; empty if the file does not exist
+         * @return the new content; nothing is stored if it is unchanged
          */
         byte[] of(byte[] now) throws CommandException, IOException;
     }

@@ -1,4 +1,4 @@
-/** Files of the filer with settings, which commands read, change and store. */
+/** Settings files in the filer, which commands read and update. */
 @NullMarked
 package dev.kelpfs.shell.setting;
 

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The whole cluster, or the selected part of it.
+ * The cluster topology, or a filtered part of it.
  *
- * @param volumeSizeLimitMb size at which a volume takes no more writes
+ * @param volumeSizeLimitMb size at which a volume stops accepting writes
  */
 public record ClusterTopology(long volumeSizeLimitMb, List<DiskUsage> usage, List<DataCenterView> dataCenters, VolumeTotals sums) {
     public ClusterTopology {
@@ -21,17 +21,17 @@ public record ClusterTopology(long volumeSizeLimitMb, List<DiskUsage> usage, Lis
         dataCenters = List.copyOf(dataCenters);
     }
 
-    /** Gets the whole topology from the master. */
+    /** Fetches the whole topology from the master. */
     public static ClusterTopology ask(MasterRpc masters) throws ServerCallException {
         return of(response(masters), VolumeFilter.OFF);
     }
 
-    /** The unprocessed response of the master. */
+    /** Returns the master's raw response. */
     public static VolumeListResponse response(MasterRpc masters) throws ServerCallException {
         return masters.ask("listing volumes", MasterRpc.SHORT, stub -> stub.volumeList(VolumeListRequest.getDefaultInstance()));
     }
 
-    /** The part of a response that matches a filter. Pure. */
+    /** Returns the part of a response that matches a filter. Has no side effects. */
     public static ClusterTopology of(VolumeListResponse answer, VolumeFilter filter) {
         List<DataCenterView> centers = answer.getTopologyInfo().getDataCenterInfosList().stream()
                 .filter(center -> filter.takesDataCenter(center.getId()))
@@ -43,17 +43,17 @@ public record ClusterTopology(long volumeSizeLimitMb, List<DiskUsage> usage, Lis
                 VolumeTotals.of(centers.stream().map(DataCenterView::sums)));
     }
 
-    /** All servers. */
+    /** Returns all volume servers. */
     public Stream<NodeView> nodes() {
         return dataCenters.stream().flatMap(center -> center.racks().stream()).flatMap(rack -> rack.nodes().stream());
     }
 
-    /** All copies of all volumes. */
+    /** Returns all replicas of all regular volumes. */
     public Stream<VolumeRow> volumes() {
         return nodes().flatMap(node -> node.disks().stream()).flatMap(disk -> disk.volumes().stream());
     }
 
-    /** How many files all volumes have, those of several copies counted once; 0 if some server does not say. */
+    /** Returns the total file count, counting replicated files once; 0 if any server does not report it. */
     public long files() {
         Map<Long, Long> byVolume = new HashMap<>();
         volumes().forEach(volume -> byVolume.merge(volume.id(), Math.max(0, volume.fileCount() - volume.deleteCount()), Math::max));
@@ -62,7 +62,7 @@ public record ClusterTopology(long volumeSizeLimitMb, List<DiskUsage> usage, Lis
         return byVolume.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** All erasure-coded volumes, disk by disk. */
+    /** Returns all erasure-coded volumes, with one row per disk. */
     public Stream<EcRow> ecVolumes() {
         return nodes().flatMap(node -> node.disks().stream()).flatMap(disk -> disk.ecVolumes().stream());
     }

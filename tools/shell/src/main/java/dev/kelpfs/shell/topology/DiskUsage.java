@@ -8,14 +8,14 @@ import java.util.Map;
 /**
  * Volume slots on disks of one type.
  *
- * @param type never empty; {@code hdd} is the empty text in messages
- * @param active volumes that take writes
- * @param remote volumes whose data are in a remote tier
+ * @param type never empty; {@code hdd} is the empty string on the wire
+ * @param active number of writable volumes
+ * @param remote number of volumes whose data is in a remote tier
  */
 public record DiskUsage(String type, long volumes, long maxVolumes, long active, long free, long remote) {
     private static final String UNNAMED = "hdd";
 
-    /** Name of a disk type from a message; never empty. */
+    /** Returns the display name of a wire disk type; never empty. */
     public static String typeName(String wireName) {
         return wireName.isEmpty() ? UNNAMED : wireName;
     }
@@ -25,7 +25,7 @@ public record DiskUsage(String type, long volumes, long maxVolumes, long active,
                 disk.getFreeVolumeCount(), disk.getRemoteVolumeCount());
     }
 
-    /** By type, sorted. */
+    /** Returns the usage per disk type, sorted by type. */
     static List<DiskUsage> of(Map<String, DiskInfo> disks) {
         return disks.entrySet().stream()
                 .map(disk -> of(disk.getKey(), disk.getValue()))

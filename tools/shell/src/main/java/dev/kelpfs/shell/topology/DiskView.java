@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** One disk of a server, with the selected volumes on it. */
+/** One disk of a server and the selected volumes on it. */
 public record DiskView(String type, long id, DiskUsage usage, List<VolumeRow> volumes, List<EcRow> ecVolumes, VolumeTotals sums) {
     public DiskView {
         volumes = List.copyOf(volumes);
@@ -19,7 +19,10 @@ public record DiskView(String type, long id, DiskUsage usage, List<VolumeRow> vo
         return volumes.isEmpty() && ecVolumes.isEmpty();
     }
 
-    /** The disks of a server by type and id: it may have several of one type, which the master counts together. */
+    /**
+     * Returns a server's disks by type and id. A server may have several disks of one type, which the master
+     * aggregates.
+     */
     static List<DiskView> of(DataNodeInfo node, VolumeFilter filter) {
         List<DiskView> disks = new ArrayList<>();
         node.getDiskInfosMap().entrySet().stream()

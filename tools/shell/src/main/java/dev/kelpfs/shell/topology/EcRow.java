@@ -11,7 +11,7 @@ import java.util.Locale;
 /**
  * The shards of one erasure-coded volume on one disk.
  *
- * @param sizes of the shards in bytes, in their order; empty if the server does not report them
+ * @param sizes shard sizes in bytes, in shard order; empty if the server does not report them
  * @param expireAtSec seconds since the epoch; 0 for never
  */
 public record EcRow(
@@ -34,7 +34,7 @@ public record EcRow(
                 volume.getDeleteCount(), volume.getExpireAtSec());
     }
 
-    /** Bytes of all shards here. */
+    /** Returns the total size in bytes of the shards on this disk. */
     public long totalSize() {
         return sizes.stream().mapToLong(Long::longValue).sum();
     }

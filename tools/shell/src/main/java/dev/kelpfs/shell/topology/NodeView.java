@@ -31,12 +31,12 @@ public record NodeView(String id, String address, List<DiskUsage> usage, List<Di
         }
     }
 
-    /** True if the name is the id of this server, or its address with or without the gRPC port. */
+    /** Returns whether the name is this server's id, or its address with or without the gRPC port. */
     public boolean isNamed(String name) {
         return name.equals(id) || parsed(name).filter(wanted -> server().filter(wanted::isSameServer).isPresent()).isPresent();
     }
 
-    /** The address of the server; empty if the one from the master cannot be parsed. */
+    /** Returns the server's address, or empty if the one reported by the master is invalid. */
     public Optional<ServerAddress> server() {
         return parsed(address);
     }

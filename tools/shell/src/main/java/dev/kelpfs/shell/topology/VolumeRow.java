@@ -5,10 +5,10 @@ import dev.kelpfs.core.Ttl;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
 
 /**
- * One copy of a volume on one disk.
+ * One replica of a volume on one disk.
  *
- * @param modifiedAtSecond since the epoch
- * @param remoteStorageName empty unless its data are in a remote tier
+ * @param modifiedAtSecond seconds since the epoch
+ * @param remoteStorageName empty unless its data is in a remote tier
  */
 public record VolumeRow(
         long id, long size, String replicaPlacement, String collection, long version, String ttl, long fileCount,
@@ -24,7 +24,7 @@ public record VolumeRow(
                 volume.getModifiedAtSecond(), volume.getRemoteStorageName());
     }
 
-    /** Number of copies that its replication requires. */
+    /** Returns the number of replicas that its replication setting requires. */
     public int copies() {
         return ReplicaPlacement.parse(replicaPlacement).copies();
     }

@@ -1,6 +1,7 @@
 /**
- * The cluster as the master describes it: data centers, racks, servers, disks, volumes. Start at
- * {@link dev.kelpfs.shell.topology.ClusterTopology}, which asks for it; the rest are immutable views for printing and for JSON.
+ * The cluster as the master reports it: data centers, racks, servers, disks and volumes. Start at
+ * {@link dev.kelpfs.shell.topology.ClusterTopology}, which fetches it; the rest are immutable views for text and JSON
+ * output.
  */
 @NullMarked
 package dev.kelpfs.shell.topology;

@@ -9,11 +9,15 @@ import dev.kelpfs.repair.cluster.VolumeReplica;
 import dev.kelpfs.shell.command.CommandException;
 import java.util.stream.Collectors;
 
-/** Finds the part of the cluster that a user names; the error lists the existing ones. Pure. */
+/** Resolves user-supplied server and volume names; errors list the valid choices. Has no side effects. */
 public final class ClusterParts {
     private ClusterParts() {}
 
-    /** @param name its id, or {@code host:port} with or without the gRPC port */
+    /**
+     * Returns the named server.
+     *
+     * @param name its id, or {@code host:port} with or without the gRPC port
+     */
     public static StorageServer server(ClusterView cluster, String name) throws CommandException {
         return cluster.servers().stream()
                 .filter(server -> server.id().equals(name) || isAt(server, name))

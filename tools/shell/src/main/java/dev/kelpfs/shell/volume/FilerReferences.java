@@ -9,14 +9,18 @@ import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 
-/** Collects the ids of all chunks that are referenced by entries of a filer. */
+/** Collects the ids of all chunks referenced by a filer's entries. */
 final class FilerReferences {
     private final FilerClient filer;
     private final ReferencedFiles references;
     private final Progress progress;
     private long files;
 
-    /** @param progress counts the chunks */
+    /**
+     * Creates a collector.
+     *
+     * @param progress counts the chunks
+     */
     FilerReferences(FilerClient filer, ReferencedFiles references, Progress progress) {
         this.filer = filer;
         this.references = references;
@@ -24,11 +28,12 @@ final class FilerReferences {
     }
 
     /**
-     * Reads all entries, and then the changes since the start: so an entry is not missed that was moved to a directory
-     * that had been read already.
+     * Scans all entries, then replays the changes since the scan started, so that an entry moved into an already
+     * scanned directory is not missed.
      *
-     * @return how many files there are
-     * @throws IOException also if the list of chunks of some file cannot be read, because its data would look like orphans
+     * @return the number of files
+     * @throws IOException on failure, including if a chunk manifest cannot be read, since its chunks would look
+     *     orphaned
      */
     long collect() throws IOException {
         long start = filer.latestChangeNanos();

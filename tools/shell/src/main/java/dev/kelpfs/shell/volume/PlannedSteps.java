@@ -23,17 +23,16 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Prints the steps of a plan, or runs them in rounds; each round makes a new plan from the current state of the
- * cluster. For one command.
+ * Prints a plan, or executes it in rounds, replanning from the current cluster state each round. Scoped to one command.
  */
 public final class PlannedSteps {
-    /** For commands that apply their only step unless this is false. */
+    /** The {@code -apply} flag of single-step commands, which defaults to true. */
     static final Flag APPLY = Flag.toggle("apply", true, "use -apply=false for a dry run");
 
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
     /**
-     * Enough checks for a master of SeaweedFS, which learns changes with the next heartbeat; one of Kelp learns
-     * them at once.
+     * Enough polls for a SeaweedFS master, which learns of changes from the next heartbeat; a Kelp master learns of
+     * them immediately.
      */
     private static final int MAX_CHECKS = 120;
 
@@ -41,22 +40,26 @@ public final class PlannedSteps {
     private final StepRunner steps;
     private final boolean json;
 
-    /** @param bytesPerSecond speed limit of each copy; 0 for the limit of the receiving server */
+    /**
+     * Creates a runner.
+     *
+     * @param bytesPerSecond rate limit per copy; 0 to use the receiving server's limit
+     */
     public PlannedSteps(CommandRun run, long bytesPerSecond, boolean json) {
         this.run = run;
         this.steps = new StepRunner(run.session().channels(), run.session().random(), bytesPerSecond);
         this.json = json;
     }
 
-    /** Makes a plan from the current state of the cluster. */
+    /** Builds a plan from the current cluster state. */
     public interface Planner {
         List<VolumeStep> plan(ClusterView cluster) throws CommandException;
     }
 
     /**
-     * A step as it is printed.
+     * One step in the output.
      *
-     * @param done false if it is only planned, or failed
+     * @param done false if the step is only planned or has failed
      * @param text the problem and the planned step, or its result
      */
     private record Row(
@@ -87,14 +90,14 @@ public final class PlannedSteps {
         }
     }
 
-    /** The value of {@link #APPLY}; fails if the step is to be applied and the shell does not have the lock. */
+    /** Returns the value of {@link #APPLY}; if it is true, fails unless the shell holds the lock. */
     static boolean applies(CommandRun run) throws CommandException {
         boolean apply = run.flags().isOn(APPLY.name());
         if (apply) run.requireLock();
         return apply;
     }
 
-    /** The current state of the cluster, from the master. */
+    /** Fetches the current cluster state from the master. */
     public static ClusterView cluster(CommandRun run) throws ServerCallException, CommandException {
         try {
             TopologyInfo answer = ClusterTopology.response(run.session().masters()).getTopologyInfo();
@@ -116,10 +119,10 @@ public final class PlannedSteps {
     }
 
     /**
-     * Runs one plan after another until there is nothing left to do.
+     * Plans and executes repeatedly until there is nothing left to do.
      *
-     * @param retries number of rounds without progress after which it gives up
-     * @throws CommandException if steps remain; the message names them
+     * @param retries number of rounds without progress before giving up
+     * @throws CommandException if steps remain; the message lists them
      */
     public void runAll(Planner planner, PlanRunner.Limits limits, long retries)
             throws CommandException, ServerCallException, InterruptedException {
@@ -141,7 +144,7 @@ public final class PlannedSteps {
         end(plan, failed, rows);
     }
 
-    /** Runs one step that the user asked for. */
+    /** Runs a single step requested by the user. */
     void runStep(VolumeStep step) throws CommandException, ServerCallException, InterruptedException {
         Outcome outcome = apply(new PlanRunner(steps, new PlanRunner.Limits(1, 1)), List.of(step)).getFirst();
         if (json) run.json(List.of(Row.of(step, outcome.done(), outcome.text())));
@@ -156,7 +159,7 @@ public final class PlannedSteps {
         }
     }
 
-    /** How much a step copies. */
+    /** Returns the number of bytes that a step copies. */
     private static long bytes(VolumeStep step) {
         return switch (step) {
             case VolumeStep.Add add -> add.source().bytes();
@@ -178,7 +181,7 @@ public final class PlannedSteps {
         if (!problems.isEmpty()) throw new CommandException(String.join("; ", problems));
     }
 
-    /** Waits until the master knows the changes, because otherwise the next plan would repeat them. */
+    /** Waits until the master reflects the changes, since the next plan would otherwise repeat them. */
     private void awaitSeen(List<Outcome> outcomes) throws ServerCallException, CommandException, InterruptedException {
         List<VolumeStep> done = outcomes.stream().filter(Outcome::done).map(Outcome::step).toList();
         for (int looks = 0; looks < MAX_CHECKS && !done.isEmpty(); looks++) {

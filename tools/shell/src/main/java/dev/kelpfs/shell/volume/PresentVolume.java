@@ -13,21 +13,25 @@ import dev.kelpfs.wire.master.LookupVolumeRequest;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Does something with a volume that may have been moved or deleted since the command has read the state of the cluster. */
+/** Runs an operation on a volume that may have been moved or deleted since the command fetched the cluster state. */
 final class PresentVolume {
-    /** Masters of SeaweedFS learn with the next heartbeat that a volume was moved or deleted. */
+    /** SeaweedFS masters learn of a moved or deleted volume only from the next heartbeat. */
     private static final int MAX_LOOKS = 12;
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
     private PresentVolume() {}
 
-    /** Works with the servers that have the volume now. */
+    /** An operation against the servers that currently hold the volume. */
     @FunctionalInterface
     interface Step<T> {
         T run(ReplicatedVolume volume) throws StepFailedException;
     }
 
-    /** @return the result of the step; empty if the volume was deleted */
+    /**
+     * Runs a step, retrying if the volume has moved.
+     *
+     * @return the step's result; empty if the volume was deleted
+     */
     static <T> Optional<T> with(CommandRun run, ReplicatedVolume volume, Step<T> step)
             throws StepFailedException, CommandException, ServerCallException, InterruptedException {
         ReplicatedVolume current = volume;
@@ -45,7 +49,10 @@ final class PresentVolume {
         }
     }
 
-    /** Whether the master says that there is no such volume. One whose servers are away is known to it. */
+    /**
+     * Returns whether the master reports that the volume does not exist. A volume whose servers are offline is still
+     * known to it.
+     */
     private static boolean isDeleted(CommandRun run, VolumeId volume) throws ServerCallException {
         LookupVolumeRequest request = LookupVolumeRequest.newBuilder().addVolumeOrFileIds(volume.toString()).build();
         return run.session().masters().ask("lookup of volume " + volume, MasterRpc.SHORT, stub -> stub.lookupVolume(request))

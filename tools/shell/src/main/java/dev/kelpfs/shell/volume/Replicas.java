@@ -15,14 +15,14 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Which servers hold which volumes. Pure. */
+/** Looks up which servers hold which volumes. Has no side effects. */
 final class Replicas {
-    /** A copy of a volume on a server. */
+    /** A replica of a volume on a server. */
     record Replica(long volume, ServerAddress server) {}
 
     private Replicas() {}
 
-    /** The copy of a volume on the named server. */
+    /** Returns the replica of a volume on the named server. */
     static Replica on(ClusterTopology topology, String node, long volume) throws CommandException {
         Replica replica = new Replica(volume, server(topology, node));
         List<Replica> all = where(topology, row -> row.id() == volume);
@@ -32,7 +32,7 @@ final class Replicas {
                 : "; it is on " + all.stream().map(each -> each.server().toString()).collect(Collectors.joining(", "))));
     }
 
-    /** The server that is named as {@code host:port}, {@code host:port.grpcPort} or by its id. */
+    /** Resolves a server given as {@code host:port}, {@code host:port.grpcPort} or by id. */
     private static ServerAddress server(ClusterTopology topology, String node) throws CommandException {
         return topology.nodes()
                 .filter(each -> each.isNamed(node))
@@ -41,15 +41,15 @@ final class Replicas {
                 .orElseThrow(() -> new CommandException("volume server " + node + " not found; known servers: " + topology.nodes().map(NodeView::id).collect(Collectors.joining(", "))));
     }
 
-    /** All copies of the volumes of a collection. */
+    /** Returns all replicas of a collection's volumes. */
     static List<Replica> ofCollection(ClusterTopology topology, String collection) {
         return where(topology, volume -> volume.collection().equals(collection));
     }
 
     /**
-     * The volumes to check, by server; all volumes of a server if no ids are given.
+     * Returns the volumes to check, grouped by server; all of a server's volumes if no ids are given.
      *
-     * @param nodes some servers, with commas between them; empty for all
+     * @param nodes comma-separated servers; empty for all
      */
     static Map<ServerAddress, List<Long>> byServer(ClusterTopology topology, String nodes, List<Long> ids) throws CommandException {
         Set<ServerAddress> servers = new LinkedHashSet<>();

@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 /**
  * The result of a scrub on one server.
  *
- * @param volumes number of scrubbed volumes
+ * @param volumes number of volumes scrubbed
  * @param files number of file records in them, live or deleted
- * @param broken ids of broken volumes
- * @param details descriptions of the damage
+ * @param broken ids of the corrupt volumes
+ * @param details descriptions of the corruption
  * @param error why the server did not finish; empty if it did
  */
 record ServerScrub(String server, long volumes, long files, List<Long> broken, List<String> details, String error) {
@@ -42,7 +42,7 @@ record ServerScrub(String server, long volumes, long files, List<Long> broken, L
                 + scrubs.stream().mapToLong(scrub -> scrub.broken().size()).sum() + " broken";
     }
 
-    /** Problems that make the command fail, for people. */
+    /** Returns the error messages that make the command fail. */
     Stream<String> problems() {
         if (!error.isEmpty()) return Stream.of(error);
         return broken.stream().map(id -> "broken: volume " + id + " on " + server);

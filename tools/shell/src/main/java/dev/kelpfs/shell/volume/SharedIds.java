@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Volume ids that more than one collection uses, which a cluster must never have. Pure. */
+/** Detects volume ids used by more than one collection, which must never happen. Has no side effects. */
 final class SharedIds {
     private record Use(long id, String collection) {}
 

@@ -10,7 +10,10 @@ import dev.kelpfs.shell.topology.ClusterTopology;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The tree that {@code volume.list} prints; scripts read it line by line. Pure. Source: docs/protocol/shell.md, volume.list. */
+/**
+ * Renders the {@code volume.list} tree, which scripts parse line by line. Has no side effects. Source:
+ * docs/protocol/shell.md, volume.list.
+ */
 final class TopologyText {
     /** Depth that includes every level. */
     static final int ALL = 5;
@@ -27,14 +30,18 @@ final class TopologyText {
         this.depth = depth;
     }
 
-    /** @param depth 0 for the topology alone, {@link #ALL} down to the volumes */
+    /**
+     * Renders a topology.
+     *
+     * @param depth 0 for only the top level, up to {@link #ALL} for individual volumes
+     */
     static String of(ClusterTopology topology, int depth) {
         TopologyText text = new TopologyText(depth);
         text.topology(topology);
         return text.text.toString();
     }
 
-    /** The line of the topology itself. */
+    /** Returns the top-level topology line. */
     static String head(ClusterTopology topology) {
         return "Topology volumeSizeLimit:" + topology.volumeSizeLimitMb() + " MB" + usage(topology.usage());
     }

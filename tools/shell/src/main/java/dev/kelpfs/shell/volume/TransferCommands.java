@@ -13,7 +13,7 @@ import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.command.SimpleCommand;
 import java.util.List;
 
-/** The commands that bring one volume from a server to another: {@code volume.copy} and {@code volume.move}. */
+/** The commands that transfer a volume between servers: {@code volume.copy} and {@code volume.move}. */
 public final class TransferCommands {
     private static final List<Flag> FLAGS = List.of(
             Flag.text("source", "", "source volume server, host:port"),
@@ -24,7 +24,7 @@ public final class TransferCommands {
 
     private TransferCommands() {}
 
-    /** Makes the step of a command. */
+    /** Builds the command's step. */
     @FunctionalInterface
     private interface Transfer {
         VolumeStep step(ReplicatedVolume volume, VolumeReplica source, StorageServer target);

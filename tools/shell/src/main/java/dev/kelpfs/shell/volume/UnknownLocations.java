@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Finds data centers, racks and servers in a filter that the cluster does not have; without this check, a mistyped name
- * would look like an empty server. Pure.
+ * Detects data centers, racks and servers in a filter that do not exist in the cluster; otherwise a typo would look
+ * like an empty server. Has no side effects.
  */
 final class UnknownLocations {
     private UnknownLocations() {}

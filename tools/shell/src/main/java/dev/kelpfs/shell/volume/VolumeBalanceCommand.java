@@ -12,7 +12,7 @@ import dev.kelpfs.shell.command.ShellCommand;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** {@code volume.balance}. */
+/** The {@code volume.balance} command. */
 public final class VolumeBalanceCommand implements ShellCommand {
     private static final String ALL = "ALL_COLLECTIONS";
     private static final int MAX_CONCURRENT = 1_000;

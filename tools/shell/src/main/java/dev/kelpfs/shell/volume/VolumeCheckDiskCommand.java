@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code volume.check.disk}. */
+/** The {@code volume.check.disk} command. */
 public final class VolumeCheckDiskCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeId", "", "check only this volume"),
@@ -48,7 +48,7 @@ public final class VolumeCheckDiskCommand implements ShellCommand {
         return FLAGS;
     }
 
-    /** A volume as it is printed. */
+    /** One volume in the output. */
     private record Row(long volume, boolean equal, String text) {}
 
     @Override
@@ -78,7 +78,11 @@ public final class VolumeCheckDiskCommand implements ShellCommand {
         if (different > 0) throw new CommandException(different + " of " + rows.size() + " volumes have replicas that differ");
     }
 
-    /** @return empty if the volume was deleted meanwhile */
+    /**
+     * Checks one volume.
+     *
+     * @return empty if the volume was deleted concurrently
+     */
     private static Optional<Row> check(CommandRun run, CopyReconciler reconciler, ReplicatedVolume volume, boolean apply)
             throws CommandException, ServerCallException, InterruptedException {
         if (!volume.contradiction().isEmpty()) {

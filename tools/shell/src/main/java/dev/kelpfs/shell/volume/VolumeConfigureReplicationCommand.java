@@ -16,7 +16,7 @@ import dev.kelpfs.wire.volume.VolumeConfigureRequest;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code volume.configure.replication}. */
+/** The {@code volume.configure.replication} command. */
 public final class VolumeConfigureReplicationCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeId", "", "volume id; alternative to -collectionPattern"),

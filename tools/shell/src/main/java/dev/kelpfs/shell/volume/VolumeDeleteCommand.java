@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** {@code volume.delete}. */
+/** The {@code volume.delete} command. */
 public final class VolumeDeleteCommand implements ShellCommand {
     private static final Duration WITHOUT_LIMIT = Duration.ofHours(1);
 
@@ -85,7 +85,10 @@ public final class VolumeDeleteCommand implements ShellCommand {
         run.out().println("deleted volume " + volume + " from " + replica.server() + (others.isEmpty() ? ", which held the only replica" : ""));
     }
 
-    /** A volume with more copies than its replication says, as after volume.copy, may have got writes at one of them only. */
+    /**
+     * Deletes a replica after syncing it to the others. An over-replicated volume, e.g. after volume.copy, may have
+     * received writes on only one replica.
+     */
     private static void deleteSurplus(CommandRun run, String node) throws CommandException, ServerCallException, InterruptedException {
         ClusterView cluster = PlannedSteps.cluster(run);
         ReplicatedVolume volume = ClusterParts.volume(cluster, run.required("volumeId"));

@@ -16,9 +16,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code volume.deleteEmpty}. */
+/** The {@code volume.deleteEmpty} command. */
 public final class VolumeDeleteEmptyCommand implements ShellCommand {
-    /** A volume that never held anything is its superblock. */
+    /** A volume that has never held data consists of only its superblock. */
     private static final long SUPERBLOCK_BYTES = 8;
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(

@@ -15,7 +15,7 @@ import dev.kelpfs.shell.topology.VolumeFilter;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** {@code volume.fix.replication}. */
+/** The {@code volume.fix.replication} command. */
 public final class VolumeFixReplicationCommand implements ShellCommand {
     private static final int MAX_CONCURRENT = 1_000;
 

@@ -28,7 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code volume.fsck}. */
+/** The {@code volume.fsck} command. */
 public final class VolumeFsckCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeId", "", "comma-separated ids of the volumes to check"),
@@ -91,7 +91,8 @@ public final class VolumeFsckCommand implements ShellCommand {
                 files = new FilerReferences(run.session().filer().client(), references, progress).collect();
             }
             if (!run.wantsJson()) run.out().println("the filer has " + files + " files");
-            // Reading takes hours in a large cluster. A filer that went meanwhile is missing in the list of the others.
+            // The scan can take hours in a large cluster. A filer that went offline meanwhile would be missing from the
+            // list of other filers.
             List<KnownNames> known = run.session().masters().filers();
             if (run.flags().isOn("reallyDeleteFromVolume")) checkAllNamesAreServed(run, known);
             for (ServerAddress other : run.session().filer().others(known)) {
@@ -107,7 +108,7 @@ public final class VolumeFsckCommand implements ShellCommand {
         }
     }
 
-    /** The data of files whose filer is stopped looks like orphans. */
+    /** Checks that no metadata store is offline, since the data of its files would look orphaned. */
     private static void checkAllNamesAreServed(CommandRun run, List<KnownNames> known) throws CommandException {
         List<AwayFiler> away = AwayFiler.of(known);
         if (away.isEmpty()) return;
@@ -116,7 +117,7 @@ public final class VolumeFsckCommand implements ShellCommand {
         run.err().println(reason);
     }
 
-    /** The orphans of one copy of a volume. */
+    /** The orphans in one replica of a volume. */
     record Row(String dataNode, long volume, long entries, long orphans, long orphanBytes) {
         static Row of(ReplicatedVolume volume, Found found) {
             return new Row(found.server().id(), volume.id().value(), found.files(), found.orphans().size(), found.orphanBytes());

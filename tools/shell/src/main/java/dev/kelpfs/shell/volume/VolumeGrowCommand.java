@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** {@code volume.grow}. */
+/** The {@code volume.grow} command. */
 public final class VolumeGrowCommand implements ShellCommand {
     private static final int MAX_VOLUMES = 1_000;
 

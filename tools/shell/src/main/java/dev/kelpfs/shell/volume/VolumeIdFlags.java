@@ -5,13 +5,16 @@ import dev.kelpfs.shell.command.CommandException;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Parses volume ids of flags. Pure. */
+/** Parses volume ids in flags. Has no side effects. */
 public final class VolumeIdFlags {
     private static final long MAX_ID = 0xffff_ffffL;
 
     private VolumeIdFlags() {}
 
-    /** Parses a comma separated list; sorted, without duplicates. Empty only for an empty text, which means all volumes. */
+    /**
+     * Parses a comma-separated list into sorted, distinct ids. The result is empty only for empty input, which means
+     * all volumes.
+     */
     public static List<Long> list(String text) throws CommandException {
         TreeSet<Long> ids = new TreeSet<>();
         for (String item : text.split(",")) {
@@ -30,7 +33,10 @@ public final class VolumeIdFlags {
         }
     }
 
-    /** Refuses ids above 32 bits. Elsewhere they are truncated, but here that would select another volume than the typed one. */
+    /**
+     * Rejects ids above 32 bits. They are truncated elsewhere, but here that would select a different volume than the
+     * one typed.
+     */
     static long known(long id) throws CommandException {
         if (id < 1 || id > MAX_ID) {
             throw new CommandException("-volumeId must be between 1 and " + MAX_ID + ", got " + Long.toUnsignedString(id));

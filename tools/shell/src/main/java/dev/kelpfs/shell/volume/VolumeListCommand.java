@@ -12,7 +12,7 @@ import dev.kelpfs.shell.topology.VolumeFilter;
 import dev.kelpfs.wire.master.VolumeListResponse;
 import java.util.List;
 
-/** {@code volume.list}. */
+/** The {@code volume.list} command. */
 public final class VolumeListCommand implements ShellCommand {
     private static final int BYTES_OF_MIB_SHIFT = 20;
 

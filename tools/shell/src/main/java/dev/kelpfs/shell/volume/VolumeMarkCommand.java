@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** {@code volume.mark}. */
+/** The {@code volume.mark} command. */
 public final class VolumeMarkCommand implements ShellCommand {
     private static final String UNNAMED = "_default";
 

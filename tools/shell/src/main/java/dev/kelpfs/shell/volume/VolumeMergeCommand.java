@@ -14,7 +14,7 @@ import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
 import java.util.List;
 
-/** {@code volume.merge}. */
+/** The {@code volume.merge} command. */
 public final class VolumeMergeCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeId", "", "volume id"),

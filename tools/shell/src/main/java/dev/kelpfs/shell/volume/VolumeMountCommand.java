@@ -11,7 +11,7 @@ import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.volume.VolumeMountRequest;
 import java.util.List;
 
-/** {@code volume.mount}. */
+/** The {@code volume.mount} command. */
 public final class VolumeMountCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("node", "", "volume server, host:port"),

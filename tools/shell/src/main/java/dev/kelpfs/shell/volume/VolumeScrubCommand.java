@@ -21,9 +21,9 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** {@code volume.scrub}. */
+/** The {@code volume.scrub} command. */
 public final class VolumeScrubCommand implements ShellCommand {
-    /** Long, because reading terabytes at a limited speed takes days. */
+    /** Long, because a rate-limited read of terabytes takes days. */
     private static final Duration TIMEOUT = Duration.ofDays(30);
     private static final int MAX_CONCURRENT = 1_000;
 

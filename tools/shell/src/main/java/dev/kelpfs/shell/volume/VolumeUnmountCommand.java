@@ -13,7 +13,7 @@ import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.volume.VolumeUnmountRequest;
 import java.util.List;
 
-/** {@code volume.unmount}. */
+/** The {@code volume.unmount} command. */
 public final class VolumeUnmountCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("node", "", "volume server, host:port"),
@@ -52,7 +52,7 @@ public final class VolumeUnmountCommand implements ShellCommand {
         ClusterView cluster = PlannedSteps.cluster(run);
         StorageServer server = ClusterParts.server(cluster, run.required("node"));
         ReplicatedVolume volume = ClusterParts.volume(cluster, run.required("volumeId"));
-        // A server reports success also for a volume that it does not have.
+        // A server reports success even for a volume that it does not have.
         ClusterParts.replica(cluster, volume, run.required("node"));
         run.session().volumeServers().ask("unmounting volume " + volume.id(), server.address(), MasterRpc.LONG,
                 stub -> stub.volumeUnmount(VolumeUnmountRequest.newBuilder().setVolumeId(volume.id().bits()).build()));

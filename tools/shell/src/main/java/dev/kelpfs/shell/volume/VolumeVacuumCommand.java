@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** {@code volume.vacuum}. */
+/** The {@code volume.vacuum} command. */
 public final class VolumeVacuumCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.decimal("garbageThreshold", "0.3", "minimum garbage ratio at which a volume is vacuumed, 0 to 1"),

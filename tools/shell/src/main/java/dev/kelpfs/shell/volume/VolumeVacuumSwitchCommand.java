@@ -10,11 +10,15 @@ import dev.kelpfs.wire.master.DisableVacuumRequest;
 import dev.kelpfs.wire.master.EnableVacuumRequest;
 import java.util.List;
 
-/** {@code volume.vacuum.disable} and {@code volume.vacuum.enable}. */
+/** The {@code volume.vacuum.disable} and {@code volume.vacuum.enable} commands. */
 public final class VolumeVacuumSwitchCommand implements ShellCommand {
     private final boolean enables;
 
-    /** @param enables which of the two commands this is */
+    /**
+     * Creates one of the two commands.
+     *
+     * @param enables true for the enable command
+     */
     public VolumeVacuumSwitchCommand(boolean enables) {
         this.enables = enables;
     }

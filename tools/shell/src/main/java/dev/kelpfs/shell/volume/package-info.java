@@ -1,4 +1,4 @@
-/** Commands that begin with {@code volume.}, one file each. Source: docs/protocol/shell.md, volume.list, Volume commands. */
+/** The {@code volume.} commands, one per file. Source: docs/protocol/shell.md, volume.list, Volume commands. */
 @NullMarked
 package dev.kelpfs.shell.volume;
 

@@ -13,7 +13,7 @@ import dev.kelpfs.shell.volume.ClusterParts;
 import dev.kelpfs.shell.volume.PlannedSteps;
 import java.util.List;
 
-/** {@code volumeServer.evacuate}. */
+/** The {@code volumeServer.evacuate} command. */
 public final class VolumeServerEvacuateCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("node", "", "volume server, host:port"),

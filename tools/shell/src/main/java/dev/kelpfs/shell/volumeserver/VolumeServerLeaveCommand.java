@@ -14,7 +14,7 @@ import dev.kelpfs.shell.volume.PlannedSteps;
 import dev.kelpfs.wire.volume.VolumeServerLeaveRequest;
 import java.util.List;
 
-/** {@code volumeServer.leave}. */
+/** The {@code volumeServer.leave} command. */
 public final class VolumeServerLeaveCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("node", "", "volume server, host:port"),

@@ -18,7 +18,7 @@ import dev.kelpfs.wire.volume.VolumeServerState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code volumeServer.state}. */
+/** The {@code volumeServer.state} command. */
 public final class VolumeServerStateCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("nodes", "", "select only these volume servers (comma-separated host:port)"),

@@ -1,4 +1,4 @@
-/** Commands that begin with {@code volumeServer.}, one file each. Source: docs/protocol/shell.md, Commands for volume servers. */
+/** The {@code volumeServer.} commands, one per file. Source: docs/protocol/shell.md, Volume server commands. */
 @NullMarked
 package dev.kelpfs.shell.volumeserver;
 

@@ -15,7 +15,7 @@ class ProgressTest {
     private boolean onTerminal;
     private final Clock clock = new Clock();
 
-    /** Time passes by steps of the test, and in as many sleeps as it allows, once it has said what the work is. */
+    /** Manual clock. The test advances it directly, or allows a set number of sleeps once it has described the work. */
     private static final class Clock implements Ticker {
         private final CountDownLatch begun = new CountDownLatch(1);
         private final CountDownLatch asleep = new CountDownLatch(1);
@@ -50,7 +50,7 @@ class ProgressTest {
         return new PrintStream(terminal, true, StandardCharsets.UTF_8);
     }
 
-    /** The text, with {@code <} where a line of a terminal begins anew. */
+    /** Returns the output, with {@code <} wherever the terminal line is cleared. */
     private String shown() {
         return terminal.toString(StandardCharsets.UTF_8).replace("\r\u001b[K", "<").replaceAll("\u001b\\[\\?7[lh]", "");
     }

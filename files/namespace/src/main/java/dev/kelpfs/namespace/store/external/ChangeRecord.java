@@ -19,21 +19,21 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * A write-ahead record for databases that cannot make many changes as a whole. It holds the latest change. A filer that starts makes
- * that change again, which does no harm if it was complete, because every later change would have replaced the record.
+ * A write-ahead record for databases that cannot apply large batches atomically. It holds the latest change, which the
+ * filer replays on startup. Replaying a completed change is harmless, because any later change would have replaced the
+ * record.
  *
  * <pre>
  * directory     name     value
  * kelp.change   open     time u64 in ms, CRC-32C u32 of the content, length u32 of the content, its first bytes
- * kelp.change   part-N   more of the content; N has four digits. Every second record has next-N instead
+ * kelp.change   part-N   further content; N has four digits. Alternate records use next-N instead
  *
- * content: for each change a byte for its kind, then its fields. Texts and values begin with their length u32.
+ * content: for each change, a kind byte followed by its fields. Strings and values are prefixed with their length u32.
  * </pre>
- *
  * Numbers are big-endian.
  */
 final class ChangeRecord {
-    /** The change as it was recorded, and when. */
+    /** A recorded change and the time it was recorded. */
     record Recorded(Instant time, List<RowChange> changes) {}
 
     private static final String CHANGES = "kelp.change";
@@ -47,7 +47,7 @@ final class ChangeRecord {
 
     private final FilerStore database;
     private final String directory;
-    /** Whether there may be a record in the database. */
+    /** Whether the database may contain a record. */
     private boolean isThere = true;
     private int records;
 
@@ -55,18 +55,22 @@ final class ChangeRecord {
         this(database, "");
     }
 
-    /** @param location the directory whose database did not make a change, beginning with a slash */
+    /**
+     * Creates a record for a path-specific database.
+     *
+     * @param location the directory, starting with a slash, whose database did not apply a change
+     */
     ChangeRecord(FilerStore database, String location) {
         this.database = database;
         this.directory = CHANGES + location;
     }
 
-    /** When it returns, the change will be complete, even after a crash. */
+    /** Writes the record. Once this returns, the change is guaranteed to complete, even after a crash. */
     void write(List<RowChange> changes, Instant now) throws IOException {
         byte[] content = encode(changes);
         int first = Math.min(content.length, PART_BYTES);
-        // One at a time, because databases limit a request. The old record keeps its parts until the new one is complete: if the process
-        // crashes before, it may have to bring back rows that were written already.
+        // Write one part at a time, because databases limit the request size. The old record keeps its parts until the
+        // new one is complete: after an earlier crash, it may have to restore rows that were already written.
         String name = PARTS.get(records++ % PARTS.size());
         int parts = 0;
         for (int at = first; at < content.length; at += PART_BYTES) {
@@ -83,7 +87,7 @@ final class ChangeRecord {
         database.write(List.of(new RowChange.Put(directory, OPEN, value.toByteArray(), 0)));
     }
 
-    /** The change that was recorded last, if it may be incomplete. */
+    /** Returns the most recently recorded change, if it may be incomplete. */
     Optional<Recorded> read() throws IOException {
         Optional<byte[]> value = database.find(directory, OPEN);
         if (value.isEmpty()) {
@@ -115,12 +119,15 @@ final class ChangeRecord {
         return content.toByteArray();
     }
 
-    /** The removal of the record, to be made together with a change that needs none; empty if there is no record. */
+    /**
+     * Returns the change that removes the record, to be applied with a change that needs no record, or empty if there
+     * is no record.
+     */
     Optional<RowChange> removal() {
         return isThere ? Optional.of(new RowChange.Delete(directory, OPEN)) : Optional.empty();
     }
 
-    /** The removal was made. */
+    /** Notes that the record has been removed. */
     void removed() {
         isThere = false;
     }

@@ -15,8 +15,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Moves everything below a directory, a few entries at a time. Each entry is written at its new path before it is removed from the old one,
- * and a directory is removed after its contents. So everything can be found again after a crash.
+ * Moves everything below a directory in batches. Each entry is written to its new path before it is removed from the
+ * old one, and a directory is removed after its contents, so everything remains reachable after a crash.
  */
 final class ContentsMover {
     private static final int TOGETHER = 500;
@@ -31,7 +31,7 @@ final class ContentsMover {
         this.clock = clock;
     }
 
-    /** A directory at its old place, and how far it was read. */
+    /** A directory at its old path, with the listing position reached. */
     private static final class Level {
         final EntryPath path;
         final Entry directory;

@@ -12,23 +12,27 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 
 /**
- * The configured database of a filer.
+ * A filer's configured database.
  *
- * @param drivers where its {@link FilerStoreProvider} and its driver are found; its name tells people where that is. Nothing is loaded
- *     from there before {@link #open}
- * @param others databases for the contents of some directories, by directory. None of these directories is below another one, and none of
- *     these databases has others itself
+ * @param drivers loads its {@link FilerStoreProvider} and driver; the loader's name shows users where they come from.
+ *     Nothing is loaded until {@link #open}
+ * @param others path-specific databases, keyed by directory. These directories must not be nested, and these databases
+ *     must not have path-specific databases themselves
  */
 public record DatabaseChoice(StoreSettings settings, ClassLoader drivers, Map<EntryPath, DatabaseChoice> others) {
-    /** One database for all paths. */
+    /** Creates a configuration with one database for all paths. */
     public DatabaseChoice(StoreSettings settings, ClassLoader drivers) {
         this(settings, drivers, Map.of());
     }
 
-    /** What the sections of {@code filer.toml} begin with that choose a database which does not come with Kelp. */
+    /** Prefix of the {@code filer.toml} sections that select a third-party database. */
     public static final String PLUGIN = "plugin.";
 
-    /** Connects to it, and not to the others. @throws IOException if that fails, or a setting is wrong; the message says what to do */
+    /**
+     * Connects to this database, but not to the path-specific ones.
+     *
+     * @throws IOException if the connection fails or a setting is invalid; the message gives the remedy
+     */
     public FilerStore open() throws IOException {
         try {
             for (FilerStoreProvider provider : ServiceLoader.load(FilerStoreProvider.class, drivers)) {

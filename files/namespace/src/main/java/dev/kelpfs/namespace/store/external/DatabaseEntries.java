@@ -18,16 +18,16 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Reads entries from the rows of a database. A directory is read in pages: as many names as the reader expects to take, or else few at
- * first.
+ * Reads entries from database rows. Directories are read in pages, sized to the number of names the reader expects, or
+ * small at first if that is unknown.
  */
 final class DatabaseEntries implements EntryReader {
     private static final int FIRST_PAGE = 16;
-    /** Because nobody knows yet how large the entries are. */
+    /** Limited because the entry sizes are not known yet. */
     private static final int MAX_FIRST_PAGE = 256;
     private static final int MAX_PAGE = 1024;
     private static final int GROWTH = 4;
-    /** A page is made smaller if the rows before were so large that it would have more bytes. */
+    /** Target page size. A page is shrunk if the preceding rows suggest that it would exceed this. */
     private static final long PAGE_BYTES = 4 << 20;
 
     private final FilerStore database;

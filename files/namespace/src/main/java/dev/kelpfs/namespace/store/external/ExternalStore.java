@@ -31,13 +31,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Names in a database outside the filer, in SeaweedFS's layout: entries by directory and name. One filer uses the database at a
- * time.
+ * A metadata store in an external database, using SeaweedFS's layout of entries keyed by directory and name. Only one
+ * filer uses the database at a time.
  *
- * <p>A change that the database can make as a whole is one write. A larger one is recorded first
- * ({@link ChangeRecord}). From then on readers see the whole change, because its unwritten part is merged into their results; and if the
- * filer or the database fails in the middle, it is completed before the next change, or at the next start. Rows that the database may
- * refuse are written before ({@link PreflightRows}), and those of other databases for single directories.
+ * <p>A change that the database can apply atomically is a single write. A larger one is first written to a
+ * {@link ChangeRecord}. From then on readers see the whole change, because its unwritten part is merged into their
+ * results. If the filer or the database fails midway, the change is completed before the next one or at the next
+ * startup. Rows that the database might reject, and rows for path-specific databases, are written beforehand
+ * ({@link PreflightRows}).
  */
 public final class ExternalStore implements EntryStore {
     private static final Logger LOG = LoggerFactory.getLogger(ExternalStore.class);
@@ -50,13 +51,16 @@ public final class ExternalStore implements EntryStore {
     private final JournalRows journals;
     private final ChangeRecord record;
     private final PendingRollbacks withdrawn;
-    /** Whether the database did not say that it has the latest record: it may hold another change than {@link #incomplete}. */
+    /**
+     * Whether the last record write was unconfirmed, so the database may hold a different change than
+     * {@link #incomplete}.
+     */
     private boolean isRecordWrong;
     /** A recorded change that is not known to be complete. */
     private List<RowChange> incomplete = List.of();
-    /** Whether that only brings back what a refused change has replaced. */
+    /** Whether the incomplete change is only the rollback of a rejected change. */
     private boolean isWithdrawal;
-    /** The stored entries, with the incomplete change laid over them. */
+    /** The stored entries, overlaid with the incomplete change. */
     private volatile EntryReader entries;
 
     ExternalStore(PathDatabases database, InstantSource clock, Ticker ticker) throws IOException {
@@ -85,15 +89,15 @@ public final class ExternalStore implements EntryStore {
     }
 
     /**
-     * Connects to a database, and completes the change that was under way when its filer stopped.
+     * Connects to a database and completes any change that was in progress when its filer stopped.
      *
-     * @throws IOException if the database cannot be used, or another filer uses it; the message names it
+     * @throws IOException if the database is unusable or in use by another filer; the message identifies it
      */
     public static ExternalStore open(DatabaseChoice choice, InstantSource clock, Ticker ticker, RandomGenerator random) throws IOException {
         return open(choice, clock, new StoreOwner(ticker, random));
     }
 
-    /** The same for a filer that others ask for. */
+    /** Connects to a database on behalf of a filer that advertises its address to other filers. */
     public static ExternalStore open(DatabaseChoice choice, InstantSource clock, StoreOwner owner) throws IOException {
         PathDatabases database = connect(choice, owner);
         try {
@@ -179,7 +183,7 @@ public final class ExternalStore implements EntryStore {
         }
         withdrawn.restoreFor(writes);
         writeUnusual(writes);
-        // The others have theirs, and may go away at any time.
+        // The path-specific databases already have their rows, and may go down at any time.
         writes.removeIf(database::isElsewhere);
         record(writes);
         afterwards.forEach(Runnable::run);
@@ -187,7 +191,10 @@ public final class ExternalStore implements EntryStore {
         complete();
     }
 
-    /** Writes the rows that a database may refuse. If it does, or if the filer crashes, what they replaced comes back. */
+    /**
+     * Writes the rows that a database might reject. If it does, or if the filer crashes, the previous rows are
+     * restored.
+     */
     private void writeUnusual(List<RowChange> writes) throws IOException {
         PreflightRows unusual = withdrawn.read(writes, entries, clock.instant());
         if (unusual.rows().isEmpty()) return;
@@ -235,7 +242,11 @@ public final class ExternalStore implements EntryStore {
         isRecordWrong = false;
     }
 
-    /** @param afterwards called as soon as the change is recorded */
+    /**
+     * Translates one store change into row changes.
+     *
+     * @param afterwards receives actions to run as soon as the change is recorded
+     */
     private void add(StoreChange change, RowChanges rows, PendingEntries pending, List<Runnable> afterwards) throws IOException {
         switch (change) {
             case StoreChange.Put(EntryPath path, Entry entry) -> {
@@ -272,8 +283,8 @@ public final class ExternalStore implements EntryStore {
     }
 
     /**
-     * Rows are keyed by path, so all entries below a renamed directory are rewritten: few of them together with the
-     * directory, many in the background.
+     * Moves an entry. Rows are keyed by path, so every entry below a renamed directory must be rewritten: together with
+     * the directory if there are few, otherwise in the background.
      */
     private Optional<Runnable> move(EntryPath from, EntryPath to, RowChanges rows, PendingEntries pending) throws IOException {
         Optional<Entry> entry = entries.find(from);
@@ -292,7 +303,7 @@ public final class ExternalStore implements EntryStore {
             });
         }
         if (contents.size() > MOVED_TOGETHER) {
-            // In the background it is too late to refuse that.
+            // Check now, because the background move could no longer reject it.
             database.requireLists(from.toString());
             withdrawn.restoreAll();
             String note = stored.note(from, to, rows);

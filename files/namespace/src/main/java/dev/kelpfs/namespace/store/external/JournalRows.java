@@ -17,17 +17,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Keeps journals as rows. Records are numbered by time. The records of one minute share a directory, so no directory grows without bound,
- * and old records are removed a directory at a time.
+ * Stores journals as rows. Records are numbered by timestamp and grouped into one directory per minute, so no directory
+ * grows without bound and old records are removed a directory at a time.
  *
  * <pre>
  * directory               name                     value
- * kelp.events             minute                   empty: there are records of that minute
+ * kelp.events             minute                   empty: records exist for that minute
  * kelp.events/MINUTE      number                   the record
  * </pre>
- *
- * The same for {@code kelp.deletions} and {@code kelp.moves}. Minutes and numbers are 16 hexadecimal digits. Reads by any thread,
- * changes by one at a time.
+ * {@code kelp.deletions} and {@code kelp.moves} use the same layout. Minutes and numbers are 16 hexadecimal digits. Any
+ * thread may read; changes must be serialized.
  */
 final class JournalRows {
     private static final long MINUTE = 60_000_000_000L;
@@ -43,14 +42,14 @@ final class JournalRows {
     }
 
     private final FilerStore database;
-    /** All records up to this number can be read; those above may still be on their way. */
+    /** All records up to this number are readable; higher ones may still be in flight. */
     private final Map<Journal, Long> complete = new ConcurrentHashMap<>();
-    /** The highest number that the latest change appends. */
+    /** The highest number appended by the latest change. */
     private final Map<Journal, Long> appended = new ConcurrentHashMap<>();
-    /** The minute whose row in the list of minutes was written last, and those that are being written. */
+    /** The minute most recently written to the minute index; the next field holds those being written. */
     private final Map<Journal, Long> listed = new ConcurrentHashMap<>();
     private final Map<Journal, Long> listing = new ConcurrentHashMap<>();
-    /** Minutes that were found without records; they are removed with the next change. */
+    /** Minutes found to have no records, which are removed with the next change. */
     private final Set<Minute> empty = ConcurrentHashMap.newKeySet();
 
     JournalRows(FilerStore database) throws IOException {
@@ -96,7 +95,7 @@ final class JournalRows {
         return true;
     }
 
-    /** The highest number that is in the journal; 0 if it is empty. */
+    /** Returns the highest record number in the journal, or 0 if it is empty. */
     long lastNumber(Journal journal) throws IOException {
         long before = Long.MAX_VALUE / MINUTE + 1;
         while (true) {
@@ -109,7 +108,10 @@ final class JournalRows {
         }
     }
 
-    /** The highest name of a directory within these limits, found by halving them: databases list upwards only. */
+    /**
+     * Returns the highest name in a directory within the given bounds. Uses binary search because databases list only
+     * in ascending order.
+     */
     private OptionalLong last(String directory, long least, long most) throws IOException {
         OptionalLong found = next(directory, least, most);
         long high = most;
@@ -130,10 +132,11 @@ final class JournalRows {
         return number <= most ? OptionalLong.of(number) : OptionalLong.empty();
     }
 
-    /** Begins to collect changes, with the removal of minutes in which nothing is left. */
+    /** Starts collecting changes, beginning with the removal of empty minutes. */
     void begin(RowChanges changes) {
         listing.clear();
-        // If the database refused the change before, its other parts are made one by one now, and those that follow must not be read yet.
+        // If the database rejected the previous change, its other parts are now applied one by one, and later records
+        // must not be read yet.
         appended.clear();
         for (Minute minute : Set.copyOf(empty)) {
             empty.remove(minute);
@@ -193,7 +196,7 @@ final class JournalRows {
         }
     }
 
-    /** Everything that the latest change appended can be read. */
+    /** Marks everything appended by the latest change as readable. */
     void complete() {
         appended.forEach((journal, number) -> complete.merge(journal, number, Math::max));
         listed.putAll(listing);

@@ -24,11 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the stored entries while the contents of renamed directories are still on their way. A directory with many entries is renamed at
- * once; its contents are moved afterwards, in the background. An entry that is still at its old place is shown at the new one.
+ * Reads stored entries while the contents of renamed directories are still being moved. A large directory is renamed
+ * immediately and its contents are moved in the background. An entry that is still at its old path is presented at the
+ * new one.
  *
- * <p>A row of {@code kelp.moving} for each such directory keeps it over a restart: its name is a number, its value the old path, NUL, the
- * new path.
+ * <p>Each such move is persisted across restarts as a row in {@code kelp.moving}, whose name is a number and whose
+ * value is the old path, NUL, and the new path.
  */
 final class LargeMoves implements EntryReader, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LargeMoves.class);
@@ -42,12 +43,12 @@ final class LargeMoves implements EntryReader, AutoCloseable {
     private final ContentsMover mover;
     private final Ticker ticker;
     private final List<Move> moves = new CopyOnWriteArrayList<>();
-    /** Used by the thread that writes. */
+    /** Confined to the writer thread. */
     private int lastNote;
-    /** Used by the thread that writes. */
+    /** Confined to the writer thread. */
     private boolean isClosed;
 
-    /** One directory, as {@code row} of the list has it. */
+    /** An in-progress directory move, persisted under the name {@code row}. */
     private record Move(String row, EntryPath from, EntryPath to, CountDownLatch done, Thread thread) {
         boolean holds(EntryPath path) {
             return path.isBelow(from) || path.isBelow(to);
@@ -65,7 +66,7 @@ final class LargeMoves implements EntryReader, AutoCloseable {
         this.ticker = ticker;
     }
 
-    /** Continues the moves that were unfinished when the filer stopped. */
+    /** Resumes the moves that were unfinished when the filer stopped. */
     void resume() throws IOException {
         for (Row row : database.list(DIRECTORY, "", false, MAX_MOVES)) {
             String[] paths = new String(row.value(), UTF_8).split("\0");
@@ -75,7 +76,11 @@ final class LargeMoves implements EntryReader, AutoCloseable {
         begin();
     }
 
-    /** Notes that the contents of a directory are to be moved. @return the name of the note, for {@link #show} */
+    /**
+     * Records that a directory's contents must be moved.
+     *
+     * @return the row name, to pass to {@link #expose}
+     */
     String note(EntryPath from, EntryPath to, RowChanges changes) throws IOException {
         if (moves.size() >= MAX_MOVES) {
             throw new IOException("the contents of " + MAX_MOVES + " renamed directories are still being moved; try again later");
@@ -85,7 +90,7 @@ final class LargeMoves implements EntryReader, AutoCloseable {
         return name;
     }
 
-    /** Shows the contents at the new place from now on. They stay where they are until {@link #begin}. */
+    /** Presents the contents at the new path from now on. They are not physically moved until {@link #begin}. */
     void show(String row, EntryPath from, EntryPath to) {
         CountDownLatch done = new CountDownLatch(1);
         Thread thread = Thread.ofVirtual().name("kelp-filer-contents").unstarted(() -> {
@@ -101,8 +106,9 @@ final class LargeMoves implements EntryReader, AutoCloseable {
     }
 
     /**
-     * Moves the contents of renamed directories in the background. Called after the rows of these renames are written: a row that is
-     * written after its move has ended would stay, and the next start would move a new directory with the old name.
+     * Starts moving the contents of renamed directories in the background. Must be called after the rows for these
+     * renames are written: a row written after its move finished would remain, and the next startup would move a new
+     * directory with the old name.
      */
     void begin() {
         if (isClosed) return;
@@ -125,12 +131,12 @@ final class LargeMoves implements EntryReader, AutoCloseable {
         }
     }
 
-    /** Waits until that entry is not on its way. */
+    /** Waits until the entry is not being moved. */
     void await(EntryPath path) throws IOException {
         await(move -> move.holds(path));
     }
 
-    /** Waits until nothing in that directory, nor itself, is on its way. */
+    /** Waits until neither the directory nor anything in it is being moved. */
     void awaitAll(EntryPath directory) throws IOException {
         await(move -> move.holds(directory) || move.isWithin(directory));
     }
@@ -152,7 +158,8 @@ final class LargeMoves implements EntryReader, AutoCloseable {
         for (Move move : moves) {
             if (path.isBelow(move.from)) return Optional.empty();
             if (!path.isBelow(move.to)) continue;
-            // The old place first: an entry is written at the new one before it leaves the old one.
+            // Check the old path first, because an entry is written to the new path before it is removed from the old
+            // one.
             Optional<Entry> old = stored.find(path.moved(move.to, move.from));
             if (old.isPresent()) return old;
         }
@@ -180,7 +187,7 @@ final class LargeMoves implements EntryReader, AutoCloseable {
         return stored.value(key);
     }
 
-    /** Stops; unfinished moves continue after the next start. */
+    /** Stops the background moves, which resume after the next startup. */
     @Override
     public void close() {
         isClosed = true;

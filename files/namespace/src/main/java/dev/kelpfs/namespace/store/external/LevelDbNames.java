@@ -17,7 +17,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** The names that a filer of SeaweedFS kept in its own store. Nothing is changed there. For one thread. */
+/** Read-only access to the metadata in a SeaweedFS filer's embedded store. Not thread-safe. */
 public final class LevelDbNames implements AutoCloseable {
     private static final int CHANGES_TOGETHER = 1000;
     private static final byte[] SIGNATURE = "filer.store.id".getBytes(US_ASCII);
@@ -29,21 +29,21 @@ public final class LevelDbNames implements AutoCloseable {
     }
 
     /**
-     * Opens the directory of a filer that is stopped.
+     * Opens the store directory of a stopped filer.
      *
-     * @param work an empty directory for a copy that is needed meanwhile
-     * @param progress called from time to time
-     * @throws IOException if it holds no such store, or that cannot be read
+     * @param work an empty directory for a temporary copy
+     * @param progress called periodically
+     * @throws IOException if the directory contains no such store or it cannot be read
      */
     public static LevelDbNames open(Path directory, Path work, Disk disk, Runnable progress) throws IOException {
         return new LevelDbNames(LevelDbRows.open(directory, work, disk, progress));
     }
 
     /**
-     * Copies all entries, the state that hard links share, and the signature of the store.
+     * Copies all entries, the shared state of hard links, and the store's signature.
      *
-     * @param progress gets the number of entries from time to time
-     * @return how many entries were copied
+     * @param progress periodically receives the number of entries copied
+     * @return the number of entries copied
      */
     public long copyTo(EntryStore store, LongConsumer progress) throws IOException {
         DatabaseEntries entries = new DatabaseEntries(rows);
@@ -76,7 +76,8 @@ public final class LevelDbNames implements AutoCloseable {
     }
 
     /**
-     * The number of entries that {@link #copyTo} did not copy: their directory has no entry, so their path is unknown.
+     * Returns the number of entries that {@link #copyTo} skipped because their directory has no entry, so their path is
+     * unknown.
      */
     public long countLost() throws IOException {
         return rows.countUnread();

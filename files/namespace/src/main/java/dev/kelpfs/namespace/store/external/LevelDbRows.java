@@ -28,17 +28,16 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * The rows that a filer of SeaweedFS kept in LevelDB databases of its own, each in a directory. They are copied to one database of RocksDB,
- * because directories can be listed only there.
+ * The rows in a SeaweedFS filer's embedded LevelDB databases, each in its own directory. They are copied into a single
+ * RocksDB database, because directories can be listed only there.
  *
  * <pre>
- * [leveldb2]   00 to 07          a row is in the one that the last byte of its directory's MD5 names, modulo 8
- * [leveldb3]   _main, a bucket   what is in a bucket has paths relative to it; everything else is in _main
+ * [leveldb2]   00 to 07          a row's database is the last byte of its directory's MD5, modulo 8
+ * [leveldb3]   _main, a bucket   paths in a bucket are relative to it; everything else is in _main
  *
- * key          of a row: MD5 of the directory (16 bytes), name; of a value: as it is
- * here         number u32 (0 for all but buckets), key; for each directory that was read, 0xffffffff u32, number u32, MD5
+ * key          row: MD5 of the directory (16 bytes), name; value: the key unchanged
+ * copy         number u32 (0 except for buckets), key; for each directory read: 0xffffffff u32, number u32, MD5
  * </pre>
- *
  * Source: docs/protocol/filer.md, Stored entries.
  */
 final class LevelDbRows implements FilerStore {
@@ -46,14 +45,14 @@ final class LevelDbRows implements FilerStore {
     private static final String MAIN = "_main";
     private static final String BUCKETS = "/buckets/";
     private static final int CHANGES_TOGETHER = 1000;
-    /** In place of a number, before directories that were read. */
+    /** Used in place of a database number to mark directories that have been read. */
     private static final int READ = -1;
     private static final int PLACE_BYTES = Integer.BYTES + 16;
 
     private final Path directory;
     private final Options options = new Options().setCreateIfMissing(true).setInfoLogLevel(InfoLogLevel.WARN_LEVEL);
     private final RocksDB rows;
-    /** The numbers of those that have a database of their own. */
+    /** Numbers of the buckets that have a dedicated database. */
     private final Map<String, Integer> buckets = new HashMap<>();
 
     private LevelDbRows(Path directory, Path work) throws RocksDBException {
@@ -62,9 +61,11 @@ final class LevelDbRows implements FilerStore {
     }
 
     /**
+     * Opens a store and copies its rows.
+     *
      * @param work an empty directory for the copy
-     * @param progress called from time to time
-     * @throws IOException if there are no such rows, or they cannot be read
+     * @param progress called periodically
+     * @throws IOException if there is no such store or it cannot be read
      */
     static LevelDbRows open(Path directory, Path work, Disk disk, Runnable progress) throws IOException {
         List<String> parts = parts(directory, disk);
@@ -135,7 +136,7 @@ final class LevelDbRows implements FilerStore {
         return ByteBuffer.allocate(Integer.BYTES + key.length).putInt(number).put(key).array();
     }
 
-    /** Where the rows of a directory begin. */
+    /** Returns the key prefix of a directory's rows. */
     private byte[] place(String path) {
         if (path.startsWith(BUCKETS)) {
             int end = path.indexOf('/', BUCKETS.length());
@@ -195,7 +196,7 @@ final class LevelDbRows implements FilerStore {
         }
     }
 
-    /** Notes that the rows of a directory were read. */
+    /** Marks a directory's rows as read. */
     void read(String directory) throws IOException {
         try (WriteOptions fast = new WriteOptions().setDisableWAL(true)) {
             rows.put(fast, numbered(READ, place(directory)), new byte[0]);
@@ -204,7 +205,7 @@ final class LevelDbRows implements FilerStore {
         }
     }
 
-    /** How many entries are in directories that were not read. */
+    /** Returns the number of entries in directories that have not been read. */
     long countUnread() throws IOException {
         long count = 0;
         byte[] place = {};
@@ -226,7 +227,10 @@ final class LevelDbRows implements FilerStore {
         }
     }
 
-    /** Tells entries from values. The state that the names of a hard link share is an entry too, under the id of the link. */
+    /**
+     * Distinguishes entries from key-value pairs. The shared state of a hard link is also an entry, keyed by the link
+     * id.
+     */
     private static boolean isEntry(byte[] key, byte[] value) {
         try {
             Entry entry = RowValue.decode("", value);

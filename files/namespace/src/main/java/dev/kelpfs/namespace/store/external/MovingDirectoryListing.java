@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Lists a directory whose entries are on their way from an old place to a new one. */
+/** Lists a directory whose entries are being moved from an old path to a new one. */
 final class MovingDirectoryListing {
     private static final int PAGE = 500;
 
@@ -27,13 +27,13 @@ final class MovingDirectoryListing {
     void list(NameRange names, Predicate<Entry> visitor) throws IOException {
         NameRange rest = names;
         while (true) {
-            // In this order: what left the old place before it was read is at the new one by now.
+            // Read in this order: anything that left the old path before it was read is at the new one by now.
             List<Entry> left = page(old, rest);
             List<Entry> arrived = page(now, rest);
             TreeMap<String, Entry> both = new TreeMap<>(NameOrder.BY_BYTES);
             left.forEach(entry -> both.put(entry.getName(), entry));
             arrived.forEach(entry -> both.putIfAbsent(entry.getName(), entry));
-            // Past the end of a full page there may be more names of that place.
+            // Either path may have more names past the end of a full page.
             if (left.size() == PAGE) both.tailMap(left.getLast().getName(), false).clear();
             if (arrived.size() == PAGE) both.tailMap(arrived.getLast().getName(), false).clear();
             for (Entry entry : both.values()) {

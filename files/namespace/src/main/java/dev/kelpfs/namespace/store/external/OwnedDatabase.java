@@ -20,28 +20,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A database that only this filer uses: two would overwrite each other's changes. The owner writes its random id, a
- * counter and its address into the row {@code owner} of {@code kelp.filer} every second. A filer that starts refuses to while that row
- * changes. If the owner has crashed, the next filer notices after some seconds that the value no longer changes.
+ * A database owned exclusively by this filer, since two filers would overwrite each other's changes. Every second, the
+ * owner writes a heartbeat with its random id, a counter and its address to the {@code owner} row of
+ * {@code kelp.filer}. Another filer will not start while that row keeps changing. If the owner has crashed, the next
+ * filer detects within a few seconds that the heartbeats have stopped.
  */
 final class OwnedDatabase implements FilerStore {
     private static final Logger LOG = LoggerFactory.getLogger(OwnedDatabase.class);
     private static final String DIRECTORY = "kelp.filer";
     private static final String NAME = "owner";
     private static final Duration BEAT = Duration.ofSeconds(1);
-    /** Without a beat for so long, it has to be checked who the owner is. */
+    /** Ownership must be rechecked after this long without a heartbeat. */
     private static final Duration LATE = Duration.ofSeconds(3);
-    /** After this number of seconds without a change, the owner counts as stopped. */
+    /** Number of missed heartbeats, one per second, after which the owner is considered stopped. */
     private static final int SILENT_BEATS = 4;
 
     private final FilerStore database;
     private final StoreOwner self;
     private final String id;
     private final PeriodicTask task;
-    /** Guarded by this, as is every write to the database. */
+    /** Guarded by {@code this}, which also serializes all writes to the database. */
     @GuardedBy("this")
     private long beats;
-    /** When the latest one was written. Guarded by this. */
+    /** Time of the last heartbeat. */
     @GuardedBy("this")
     private long beatNanos;
     private volatile boolean isLost;
@@ -54,7 +55,11 @@ final class OwnedDatabase implements FilerStore {
                 self.ticker(), BEAT, this::checkUnlessLost);
     }
 
-    /** @throws IOException if another filer uses the database ({@link DatabaseInUseException}), or it failed */
+    /**
+     * Acquires ownership of a database.
+     *
+     * @throws IOException if another filer is using it ({@link DatabaseInUseException}) or it fails
+     */
     static OwnedDatabase take(FilerStore database, StoreOwner self) throws IOException {
         Optional<byte[]> owner = database.find(DIRECTORY, NAME);
         for (int i = 0; owner.isPresent() && i < SILENT_BEATS; i++) {
@@ -69,7 +74,7 @@ final class OwnedDatabase implements FilerStore {
         OwnedDatabase owned = new OwnedDatabase(database, self);
         owned.beat();
         if (owner.isPresent()) {
-            // Others may have waited for the same crash. The last one that wrote has it.
+            // Other filers may have been waiting out the same crash. The last writer wins.
             pause(self.ticker());
             if (owned.isTaken()) throw new DatabaseInUseException(database.toString(), Optional.empty());
         }
@@ -99,7 +104,7 @@ final class OwnedDatabase implements FilerStore {
         try {
             if (!isLost) check();
         } catch (IOException away) {
-            // Whoever reads or writes is told.
+            // The failure is reported to any reader or writer.
             LOG.debug("failed to write the ownership heartbeat", away);
         }
     }
@@ -127,7 +132,7 @@ final class OwnedDatabase implements FilerStore {
 
     @Override
     public synchronized void write(List<RowChange> changes) throws IOException {
-        // This process may have stood still for so long that another one has taken its place.
+        // This process may have been paused long enough for another one to take over.
         if (!isLost && self.ticker().since(beatNanos).compareTo(LATE) >= 0) check();
         if (isLost) throw new IOException("fenced: another filer now owns the metadata store " + database + "; stop one of the two");
         database.write(changes);

@@ -16,12 +16,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A database, with further databases for the contents of some directories. In these, paths begin at that directory. The entry of the
- * directory itself, values, and the filer's own records are in the first one. Source: docs/protocol/filer.md, Stored entries.
+ * A main database plus path-specific databases for the contents of certain directories. Paths in a path-specific
+ * database are relative to its directory. The directory's own entry, key-value pairs and the filer's internal records
+ * are in the main database. Source: docs/protocol/filer.md, Stored entries.
  */
 final class PathDatabases implements FilerStore {
     private final FilerStore main;
-    /** By directory; none is below another one. */
+    /** Path-specific databases by directory. The directories are never nested. */
     private final Map<String, FilerStore> others;
 
     PathDatabases(FilerStore main, Map<String, FilerStore> others) {
@@ -29,7 +30,11 @@ final class PathDatabases implements FilerStore {
         this.others = new TreeMap<>(others);
     }
 
-    /** A directory as its database has it. @param location where that database begins; empty for the first one */
+    /**
+     * A directory as addressed within its database.
+     *
+     * @param location the database's root directory; empty for the main database
+     */
     private record Place(FilerStore database, String location, String directory) {}
 
     private Place place(String directory) {
@@ -104,7 +109,7 @@ final class PathDatabases implements FilerStore {
         };
     }
 
-    /** Whether these changes, and one more of the filer's own, are made as a whole. */
+    /** Returns whether these changes, plus one internal change, can be applied atomically. */
     boolean makesTogether(List<RowChange> changes) {
         return changes.size() < main.mostTogether()
                 && (others.isEmpty() || changes.stream().allMatch(change -> place(change).database == main))
@@ -112,19 +117,19 @@ final class PathDatabases implements FilerStore {
                         || changes.stream().mapToLong(PathDatabases::bytes).sum() <= main.mostBytesTogether());
     }
 
-    /** The changes of each database, by the directory that it is for; those of the first one under an empty text. */
+    /** Groups changes by database, keyed by its directory. The main database's key is the empty string. */
     Map<String, List<RowChange>> byLocation(List<RowChange> changes) {
         Map<String, List<RowChange>> parts = new TreeMap<>();
         for (RowChange change : changes) parts.computeIfAbsent(place(change).location, first -> new ArrayList<>()).add(change);
         return parts;
     }
 
-    /** Whether another database than the first one makes a change. */
+    /** Returns whether a change goes to a path-specific database. */
     boolean isElsewhere(RowChange change) {
         return !others.isEmpty() && place(change).database != main;
     }
 
-    /** The directories that have databases of their own. */
+    /** Returns the directories that have a dedicated database. */
     Set<String> locations() {
         return others.keySet();
     }

@@ -18,19 +18,23 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Rows of databases for single directories that belong to changes which were not made, because such a database went away or refused a part
- * of one. What was there before comes back when the next change needs that database, and readers see it from the beginning. So a database
- * that is away holds up nobody who does not need it. The first database keeps this over a restart. For one thread.
+ * Tracks rollbacks pending in path-specific databases, for changes that failed because such a database went down or
+ * rejected part of one. The previous rows are restored when the next change needs that database, but readers see them
+ * immediately. An unavailable database therefore blocks only the changes that need it. The pending rollbacks are
+ * persisted in the main database. Not thread-safe.
  */
 final class PendingRollbacks {
-    /** After a failure that took so long, changes fail at once for a while. Otherwise all others would wait each time. */
+    /**
+     * After a failure that took this long, changes fail fast for a while, so that they do not block all other changes
+     * each time.
+     */
     private static final Duration SLOW = Duration.ofSeconds(1);
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
     private final PathDatabases database;
     private final Ticker ticker;
     private final Map<String, ChangeRecord> records = new TreeMap<>();
-    /** What was there before, by location. */
+    /** The rows to restore, by location. */
     private final Map<String, List<RowChange>> before = new TreeMap<>();
     private final Map<String, Failure> failures = new TreeMap<>();
 
@@ -42,7 +46,7 @@ final class PendingRollbacks {
         for (String location : database.locations()) records.put(location, new ChangeRecord(database, location));
     }
 
-    /** Reads what an earlier process has left. */
+    /** Loads the rollbacks left by a previous run. */
     void resume() throws IOException {
         for (Map.Entry<String, ChangeRecord> each : records.entrySet()) {
             Optional<ChangeRecord.Recorded> left = each.getValue().read();
@@ -52,7 +56,7 @@ final class PendingRollbacks {
         }
     }
 
-    /** The entries without what was withdrawn. */
+    /** Returns a view of the entries with the pending rollbacks applied. */
     EntryReader over(EntryReader stored) throws IOException {
         if (before.isEmpty()) return stored;
         PendingEntries entries = new PendingEntries(stored);
@@ -69,15 +73,15 @@ final class PendingRollbacks {
     }
 
     /**
-     * Brings back what was there before in the databases that have to make some of these changes.
+     * Performs the pending rollbacks in the databases affected by the given changes.
      *
-     * @throws IOException if one of them is away
+     * @throws IOException if one of them is unavailable
      */
     void restoreFor(List<RowChange> changes) throws IOException {
         restore(database.byLocation(changes).keySet());
     }
 
-    /** The same for all databases. */
+    /** Performs the pending rollbacks in all databases. */
     void restoreAll() throws IOException {
         restore(Set.copyOf(before.keySet()));
     }
@@ -88,7 +92,8 @@ final class PendingRollbacks {
             if (last != null && ticker.since(last.nanos).compareTo(PAUSE) < 0) throw new IOException(last.reason.getMessage(), last.reason);
             List<RowChange> rows = before.get(location);
             if (rows == null) continue;
-            // Most of them were not written. A database that is full would refuse them, and could not be emptied.
+            // Most of these rows were never written. A full database would reject rewriting them, and could then never
+            // be emptied.
             List<RowChange> changed = new ArrayList<>();
             for (RowChange row : rows) if (isChanged(row)) changed.add(row);
             if (!changed.isEmpty()) write(changed);
@@ -113,12 +118,12 @@ final class PendingRollbacks {
         record.removed();
     }
 
-    /** What a change would replace. */
+    /** Reads the rows that a change would replace. */
     PreflightRows read(List<RowChange> changes, EntryReader entries, Instant now) throws IOException {
         return noting(database.byLocation(changes).keySet(), () -> PreflightRows.of(changes, database, entries, now));
     }
 
-    /** Writes rows, those of each database together. */
+    /** Writes rows, in one batch per database. */
     void write(List<RowChange> rows) throws IOException {
         for (Map.Entry<String, List<RowChange>> part : database.byLocation(rows).entrySet()) {
             noting(Set.of(part.getKey()), () -> {
@@ -132,7 +137,7 @@ final class PendingRollbacks {
         T run() throws IOException;
     }
 
-    /** Notes if it takes long to see that one of these databases is away. */
+    /** Runs a call, recording a slow failure of any of these databases. */
     private <T> T noting(Set<String> locations, Call<T> call) throws IOException {
         long begin = ticker.nanos();
         try {
@@ -145,7 +150,11 @@ final class PendingRollbacks {
         }
     }
 
-    /** Keeps the rows of other databases than the first one until these are needed. @return the rows of the first one */
+    /**
+     * Defers the rollback of rows in path-specific databases until those databases are needed.
+     *
+     * @return the rows for the main database
+     */
     List<RowChange> keep(List<RowChange> rows, Instant now) throws IOException {
         List<RowChange> first = List.of();
         for (Map.Entry<String, List<RowChange>> part : database.byLocation(rows).entrySet()) {

@@ -16,23 +16,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The rows of a change that a database may refuse, because they are large or have unusual names, and all rows of databases other than the
- * first one, with the rows that they replace. They are written before the change is recorded. A recorded change must be completed, so if a
- * database refused one of its rows each time, no later change could be made.
+ * The rows of a change that must be written before it is recorded, along with the rows they replace. These are the rows
+ * that a database might reject because of their size or unusual names, and all rows for path-specific databases. A
+ * recorded change must be completed, so a row that is rejected every time would block all later changes.
  *
- * @param rows that the change writes
- * @param before changes that bring back what was there
- * @param entries the store without these rows of the change
+ * @param rows the rows that the change writes
+ * @param before the changes that restore the previous rows
+ * @param entries a view of the store without these rows
  */
 record PreflightRows(List<RowChange> rows, List<RowChange> before, EntryReader entries) {
-    /** Every database takes values of this size. */
+    /** Every database accepts values up to this size. */
     private static final int MAX_USUAL_VALUE = 64 << 10;
     private static final int MAX_USUAL_KEY = 255;
     private static final int MAX_USUAL_DIRECTORY = 1024;
     private static final String USUAL_SIGNS = "-_.=+@,~/ :;()[]{}#!&";
     private static final byte[] NOTHING = {};
 
-    /** Reads what the unusual rows of a change replace. */
+    /** Reads the rows that a change's preflight rows would replace. */
     static PreflightRows of(List<RowChange> changes, PathDatabases database, EntryReader stored, Instant now) throws IOException {
         List<RowChange> rows = changes.stream().filter(change -> isUnusual(change) || database.isElsewhere(change)).toList();
         List<RowChange> before = new ArrayList<>();
@@ -74,7 +74,10 @@ record PreflightRows(List<RowChange> rows, List<RowChange> before, EntryReader e
         };
     }
 
-    /** Some databases trim blanks, know no characters of four bytes, or give a meaning to signs such as quotes and stars. */
+    /**
+     * Returns whether a string may be rejected. Some databases trim spaces, lack four-byte characters, or treat
+     * characters such as quotes and asterisks specially.
+     */
     private static boolean isUnusual(String text, int maxBytes) {
         return text.getBytes(UTF_8).length > maxBytes || text.startsWith(" ") || text.endsWith(" ")
                 || !text.chars().allMatch(PreflightRows::isUsual);

@@ -9,20 +9,20 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * The files in which a filer of SeaweedFS keeps its events. They show when it changed the names in a shared database. Source:
- * docs/protocol/filer.md, Events.
+ * Inspects a SeaweedFS filer's event log files, which reveal when it modified the metadata in a shared database.
+ * Source: docs/protocol/filer.md, Events.
  */
 final class ReferenceEvents {
     private static final String DIRECTORY = "/topics/.system/log";
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("yyyy-MM-dd", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("HH-mm", Locale.ROOT).withZone(ZoneOffset.UTC);
-    /** Sorts after the dot that follows the minute in a file's name. */
+    /** Sorts after the dot that follows the minute in a file name. */
     private static final String AFTER_MINUTE = "~";
     private static final int DAYS = 400;
 
     private ReferenceEvents() {}
 
-    /** Whether there are events from a minute after that time. */
+    /** Returns whether there are events from any minute after the given time. */
     static boolean areThereAfter(Instant time, FilerStore database) throws IOException {
         String firstDay = DAY.format(time);
         for (Row day : database.list(DIRECTORY, firstDay, true, DAYS)) {

@@ -6,14 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Collects the changes of rows and values that are made together. Of several changes of one row only the last is kept. */
+/** Collects row and value changes to apply together. Only the last change to each row is kept. */
 final class RowChanges {
     private static final byte[] NOTHING = {};
 
-    /** Changes by their target: a {@link Place}, or the key of a value. */
+    /** Changes by target: a {@link Place}, or the key of a value. */
     private final Map<Object, RowChange> changes = new LinkedHashMap<>();
 
-    /** A row, or with an empty name all rows of a directory. */
+    /** A row, or all rows of a directory if the name is empty. */
     private record Place(String directory, String name) {}
 
     void put(String directory, String name, byte[] value, int secondsToLive) {
@@ -24,7 +24,7 @@ final class RowChanges {
         changes.put(new Place(directory, name), new RowChange.Delete(directory, name));
     }
 
-    /** Removes all rows of a directory in which no other change is made. */
+    /** Removes all rows of a directory. No other change may touch that directory. */
     void clear(String directory) {
         changes.put(new Place(directory, ""), new RowChange.Clear(directory));
     }

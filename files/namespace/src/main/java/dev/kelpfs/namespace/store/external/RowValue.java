@@ -9,11 +9,11 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The value of an entry's row: the serialized entry without its name, compressed with gzip if it has many chunks. Source:
+ * The value of an entry's row: the serialized entry without its name, gzipped if it has many chunks. Source:
  * docs/protocol/filer.md, Stored entries.
  */
 final class RowValue {
-    /** Entries with more chunks are compressed if that saves a tenth. */
+    /** Entries with more chunks than this are compressed if that saves at least 10%. */
     private static final int CHUNKS_UNCOMPRESSED = 50;
     private static final int GZIP_1 = 0x1f;
     private static final int GZIP_2 = 0x8b;
@@ -30,9 +30,13 @@ final class RowValue {
         return compressed.size() <= plain.length - plain.length / 10 ? compressed.toByteArray() : plain;
     }
 
-    /** @throws IOException if the bytes are damaged */
+    /**
+     * Decodes a row value.
+     *
+     * @throws IOException if the bytes are corrupt
+     */
     static Entry decode(String name, byte[] value) throws IOException {
-        // No serialized entry begins like this: 0x1f would be a field with an end of a group.
+        // No serialized entry starts with the gzip magic, since 0x1f is not a valid first field tag.
         if (value.length < 2 || (value[0] & 0xff) != GZIP_1 || (value[1] & 0xff) != GZIP_2) return EntryCodec.decode(name, value);
         try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(value))) {
             return EntryCodec.decode(name, in.readAllBytes());

@@ -7,13 +7,15 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * The filer that takes databases for itself.
+ * A filer that takes exclusive ownership of databases.
  *
- * @param address for other filers that want the same database ({@link DatabaseInUseException}); empty if this one serves nobody
- * @param lost called with the reason if another filer takes over one of the databases; this filer must stop then
+ * @param address advertised to other filers that want the same database ({@link DatabaseInUseException}); empty if this
+ *     filer serves no clients
+ * @param lost called with the reason if another filer takes over one of the databases, in which case this filer must
+ *     stop
  */
 public record StoreOwner(Optional<ServerAddress> address, Ticker ticker, RandomGenerator random, Consumer<String> lost) {
-    /** One that serves nobody. */
+    /** Creates an owner that serves no clients. */
     public StoreOwner(Ticker ticker, RandomGenerator random) {
         this(Optional.empty(), ticker, random, lost -> { });
     }

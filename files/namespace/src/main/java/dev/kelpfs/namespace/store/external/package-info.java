@@ -1,6 +1,7 @@
 /**
- * Stores the entries of a filer in a database outside it. {@link dev.kelpfs.namespace.store.external.ExternalStore} keeps the contract of a
- * store on top of the few operations that every database has ({@link dev.kelpfs.filerstore.FilerStore}), in SeaweedFS's layout.
+ * Stores a filer's entries in an external database. {@link dev.kelpfs.namespace.store.external.ExternalStore}
+ * implements the store contract on top of the few operations that every database supports
+ * ({@link dev.kelpfs.filerstore.FilerStore}), using SeaweedFS's layout.
  */
 @NullMarked
 package dev.kelpfs.namespace.store.external;

@@ -8,30 +8,31 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A database of LevelDB that nobody uses now, as a directory of files: tables with sorted rows ({@link TableFile}), a list of them
- * ({@link TableList}), and logs with the latest changes. Source: https://github.com/google/leveldb/blob/main/doc/impl.md
+ * Reads an offline LevelDB database, which is a directory of files: sorted tables ({@link TableFile}), a manifest
+ * listing them ({@link TableList}), and logs with the latest changes. Source:
+ * https://github.com/google/leveldb/blob/main/doc/impl.md
  */
 public final class LevelDb {
     private static final int SEQUENCE_AND_COUNT = 12;
 
     private LevelDb() {}
 
-    /** Takes changes. */
+    /** Receives changes. */
     public interface Target {
         void put(byte[] key, byte[] value) throws IOException;
 
         void delete(byte[] key) throws IOException;
     }
 
-    /** Whether a directory holds such a database. */
+    /** Returns whether a directory contains a LevelDB database. */
     public static boolean isIn(Path directory, Disk disk) {
         return disk.exists(directory.resolve("CURRENT"));
     }
 
     /**
-     * Makes changes that together lead to what is in the database. Of the same key, the latest one comes last.
+     * Replays changes that reproduce the database's contents. For each key, the latest change comes last.
      *
-     * @throws IOException also if a file is damaged; the message names it
+     * @throws IOException also if a file is corrupt; the message identifies it
      */
     public static void read(Path directory, Disk disk, Target target) throws IOException {
         TableList list = TableList.read(directory, disk);
@@ -50,7 +51,7 @@ public final class LevelDb {
         return Long.parseLong(log.substring(0, log.indexOf('.')));
     }
 
-    /** Of several changes of a row in the same table, the first one is the latest. */
+    /** Passes on only the first change for each key in a table, which is the latest. */
     private static TableFile.Rows latest(Target target) {
         byte[][] last = new byte[1][];
         return (key, value) -> {
@@ -60,7 +61,10 @@ public final class LevelDb {
         };
     }
 
-    /** A record of a log: sequence number u64, number of changes u32; each is its kind u8, the key, and for a new value that. */
+    /**
+     * Applies a log record: sequence number u64, change count u32, then for each change its kind u8, the key and, for a
+     * put, the value.
+     */
     private static void apply(CodedInputStream record, Target target) throws IOException {
         record.skipRawBytes(SEQUENCE_AND_COUNT);
         while (!record.isAtEnd()) {

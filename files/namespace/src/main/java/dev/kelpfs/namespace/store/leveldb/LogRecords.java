@@ -10,15 +10,14 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 
 /**
- * The records of a file that was written from its beginning to its end: a log, or the list of tables.
+ * Reads the records of an append-only file: a log or the manifest.
  *
  * <pre>
- * file       blocks of 32 KiB, the last one may be shorter
- * block      fragments; 6 bytes or fewer at the end are zeros
- * fragment   checksum u32 of all that follows the length, length u16 of the content, kind u8, content
- * kind       1 a whole record, 2 its first part, 3 one in the middle, 4 the last one
+ * file       blocks of 32 KiB; the last one may be shorter
+ * block      fragments; a trailer of up to 6 bytes is zero-filled
+ * fragment   checksum u32 of everything after the length, content length u16, kind u8, content
+ * kind       1 full record, 2 first fragment, 3 middle fragment, 4 last fragment
  * </pre>
- *
  * Numbers are little-endian. Source: https://github.com/google/leveldb/blob/main/doc/log_format.md
  */
 final class LogRecords {
@@ -31,7 +30,7 @@ final class LogRecords {
     private static final int FIRST = 2;
     private static final int LAST = 4;
 
-    /** Takes a record. */
+    /** Receives a record. */
     interface Reader {
         void read(CodedInputStream record) throws IOException;
     }
@@ -44,9 +43,9 @@ final class LogRecords {
     }
 
     /**
-     * Reads all records. An incomplete record, left by a writer that was killed, ends the file.
+     * Reads all records. An incomplete record left by a killed writer is treated as end of file.
      *
-     * @throws IOException if the file is damaged; the message names it
+     * @throws IOException if the file is corrupt; the message identifies it
      */
     static void read(Path path, Disk disk, Reader reader) throws IOException {
         LogRecords records = new LogRecords(reader);
@@ -67,9 +66,9 @@ final class LogRecords {
         while (at + HEADER <= block.limit()) {
             int length = Short.toUnsignedInt(block.getShort(at + LENGTH_AT));
             int kind = block.get(at + KIND_AT);
-            // Room that was reserved and not used.
+            // Preallocated space that was never used.
             if (kind == 0 && length == 0) return;
-            // The end of a file whose writer was killed.
+            // A torn tail left by a killed writer.
             if (at + HEADER + length > block.limit() && block.limit() < BLOCK) return;
             if (at + HEADER + length > block.limit()) throw new IOException("fragment extends past the end of its block");
             if (block.getInt(at) != CheckedBytes.checksum(block.array(), at + KIND_AT, length + 1)) throw new IOException("checksum mismatch");

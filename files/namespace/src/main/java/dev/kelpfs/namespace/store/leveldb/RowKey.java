@@ -6,8 +6,9 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * A key as tables have it: the bytes, then a u64, little-endian, whose lowest byte says whether it is there (1) or was deleted (0). The
- * other seven are the sequence number of the change. The latest change of the same bytes comes first.
+ * A key as stored in tables: the key bytes followed by a little-endian u64. Its lowest byte indicates a put (1) or a
+ * delete (0), and the other seven hold the change's sequence number. For equal key bytes, the latest change sorts
+ * first.
  */
 record RowKey(byte[] bytes, long change) implements Comparable<RowKey> {
     static final int DELETED = 0;

@@ -14,19 +14,17 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * A file with sorted rows.
+ * A sorted table file.
  *
  * <pre>
  * file      blocks, footer
- * footer    place of a block with others that are not needed here, place of the index, zeros up to byte 40, 0xdb4775248b80fb57 u64
- * place     offset varint, size varint
- * block     content, kind u8 (0 plain, 1 compressed by Snappy), checksum u32 of both; the size is that of the content as it is stored
- * content   entries, offsets u32 of some of them, their number u32
- * entry     bytes varint that the key has in common with the one before, bytes varint that follow, length varint of the value, the rest of
- *           the key, the value
- * index     the same, with the place of a block as each value
+ * footer    metaindex handle (unused here), index handle, zero padding to byte 40, 0xdb4775248b80fb57 u64
+ * handle    offset varint, size varint
+ * block     content, kind u8 (0 plain, 1 Snappy), checksum u32 of both; the size is that of the stored content
+ * content   entries, restart offsets u32, their count u32
+ * entry     shared key length varint, unshared key length varint, value length varint, unshared key bytes, value
+ * index     a block whose values are block handles
  * </pre>
- *
  * Numbers are little-endian. Source: https://github.com/google/leveldb/blob/main/doc/table_format.md
  */
 final class TableFile implements AutoCloseable {
@@ -43,17 +41,21 @@ final class TableFile implements AutoCloseable {
         this.file = file;
     }
 
-    /** Takes an entry of a block. */
+    /** Receives a block entry. */
     private interface Entries {
         void add(byte[] key, byte[] value) throws IOException;
     }
 
-    /** Takes a row. The value is empty if it was deleted. */
+    /** Receives a row. The value is empty for a deletion. */
     interface Rows {
         void add(RowKey key, byte[] value) throws IOException;
     }
 
-    /** Reads all rows in their order. @throws IOException if it is damaged; the message names it */
+    /**
+     * Reads all rows in order.
+     *
+     * @throws IOException if the file is corrupt; the message identifies it
+     */
     static void read(Path path, Disk disk, Rows rows) throws IOException {
         try (TableFile table = new TableFile(disk.open(path, Disk.Open.READ))) {
             table.readAll(rows);

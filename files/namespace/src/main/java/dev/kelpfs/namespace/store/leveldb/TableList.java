@@ -15,17 +15,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The tables of a database, and from which log on there are later changes. {@code CURRENT} has the name of the file, whose records
- * ({@link LogRecords}) together are the state. A record has fields: a number, and what the table says; numbers are varints, and bytes begin
- * with their length.
+ * The manifest of a database: its tables, and the first log that has later changes. {@code CURRENT} holds the name of
+ * the manifest file, whose records ({@link LogRecords}) add up to the state. A record is a sequence of fields, each a
+ * tag followed by the data shown below. Numbers are varints, and byte strings are length-prefixed.
  *
  * <pre>
- * 1   name of the order of keys        5   level, key: how far a compaction has come
- * 2   number of the first log          6   level, number of a table that is gone
- * 3   next number of a file            7   level, number, size, first and last key of a new table
- * 4   last sequence number             9   number of the log before
+ * 1   comparator name                  5   level, key: compaction pointer
+ * 2   number of the first log          6   level, number of a deleted table
+ * 3   next file number                 7   level, number, size, first and last key of a new table
+ * 4   last sequence number             9   number of the previous log
  * </pre>
- *
  * Source: https://github.com/google/leveldb/blob/main/doc/impl.md and db/version_edit.cc there.
  */
 final class TableList {
@@ -36,7 +35,11 @@ final class TableList {
     private long firstLog;
     private long logBefore;
 
-    /** @param first the smallest key in it */
+    /**
+     * A table in the manifest.
+     *
+     * @param first its smallest key
+     */
     record Table(int level, long number, RowKey first) {}
 
     private TableList() {}
@@ -87,7 +90,10 @@ final class TableList {
         if (!order.equals(ORDER)) throw new IOException("expected comparator " + ORDER + ", got " + order);
     }
 
-    /** Those with the oldest rows first. Of the same row, a lower level has the later one; so has a later table of level 0. */
+    /**
+     * Returns the tables with the oldest rows first. For a given key, a lower level is newer, as is a higher-numbered
+     * table in level 0.
+     */
     List<Table> oldestFirst() {
         List<Table> sorted = new ArrayList<>(tables.values());
         sorted.sort(Comparator.comparingInt(Table::level).reversed()
@@ -95,7 +101,7 @@ final class TableList {
         return sorted;
     }
 
-    /** Whether a log has changes that are in no table. */
+    /** Returns whether a log contains changes that are not in any table. */
     boolean isNeeded(long log) {
         return log >= firstLog || log == logBefore;
     }

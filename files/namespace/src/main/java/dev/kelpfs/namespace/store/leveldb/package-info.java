@@ -1,6 +1,6 @@
 /**
- * Reads databases of LevelDB, such as a filer of SeaweedFS has. RocksDB no longer reads their tables, and the ports of LevelDB to Java
- * write into a database when they open it. Start with {@link dev.kelpfs.namespace.store.leveldb.LevelDb}.
+ * Reads LevelDB databases, such as those of a SeaweedFS filer. RocksDB can no longer read their tables, and the Java
+ * ports of LevelDB write to a database when they open it. Start at {@link dev.kelpfs.namespace.store.leveldb.LevelDb}.
  */
 @NullMarked
 package dev.kelpfs.namespace.store.leveldb;

@@ -80,7 +80,7 @@ class CassandraStoreTest extends DatabaseStoreContract {
                 .build();
     }
 
-    /** The older layout knows no hashes of directories. */
+    /** Tests the older layout, which has no directory hashes. */
     @Nested
     class ByDirectory extends FilerStoreContract {
         private DatabaseChoice place;
@@ -96,14 +96,14 @@ class CassandraStoreTest extends DatabaseStoreContract {
         }
     }
 
-    /** Source: docs/protocol/filer.md, Stored entries. */
+    /** Checks the row layout. Source: docs/protocol/filer.md, Stored entries. */
     @Test
     void hasTheLayoutOfTheReference() throws IOException {
         put("/a/f", 1);
         store().apply(List.of(new StoreChange.PutValue(ByteString.copyFromUtf8("filer.store.id"), ByteString.copyFromUtf8("v"))));
         try (CqlSession session = session()) {
             String table = "place" + places + ".filemeta";
-            // The first eight bytes of the MD5 of the directory.
+            // The hash is the first eight bytes of the directory's MD5.
             Row entry = session.execute("SELECT * FROM " + table + " WHERE dirhash = 448519926783584983 AND directory = '/a'").one();
             assertThat(entry).isNotNull();
             assertThat(entry.getString("name")).isEqualTo("f");
@@ -115,7 +115,7 @@ class CassandraStoreTest extends DatabaseStoreContract {
         }
     }
 
-    /** Cassandra takes rows of up to 16 MiB by default. */
+    /** Cassandra accepts rows of up to 16 MiB by default. */
     @Test
     void goesOnAfterAnEntryThatIsTooLarge() throws IOException {
         put("/a/f", 1);
@@ -127,7 +127,7 @@ class CassandraStoreTest extends DatabaseStoreContract {
         assertThat(store().find(path("/a/g"))).contains(entry("g", 1));
     }
 
-    /** One partition with all names would be too large. Source: docs/protocol/filer.md, Stored entries. */
+    /** A single partition for all names would be too large. Source: docs/protocol/filer.md, Stored entries. */
     @Test
     void givesNamesOfSuperLargeDirectoriesAPartitionEach() throws IOException {
         emptyPlace();
@@ -137,7 +137,7 @@ class CassandraStoreTest extends DatabaseStoreContract {
             large.apply(List.of(new StoreChange.Put(path("/a/f"), entry("f", 1)), new StoreChange.Put(path("/b/f"), entry("f", 2))));
             assertThat(large.find(path("/a/f"))).contains(entry("f", 1));
             assertThat(large.find(path("/b/f"))).contains(entry("f", 2));
-            // The beginning of the MD5 of the directory, and the name.
+            // The key is a prefix of the directory's MD5, followed by the name.
             List<Row> rows = session.execute(
                     "SELECT name FROM place" + places + ".filemeta WHERE directory = '0639f' ALLOW FILTERING").all();
             assertThat(rows).extracting(row -> row.getString("name")).containsExactly("");

@@ -17,7 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A database is asked for as many names as a listing shows, since each one more costs it as much. */
+/**
+ * Tests that a listing requests only as many names from the database as it returns, because every extra row adds cost.
+ */
 class DatabaseListingTest {
     private static final EntryPath DIRECTORY = EntryPath.parse("/d");
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** What every database outside the filer keeps to, tried with its real server. */
+/** Contract tests for every external database, run against a real server. */
 @Timeout(300)
 abstract class DatabaseStoreContract extends EntryStoreContract {
     private DatabaseChoice choice;
@@ -34,10 +34,10 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
 
     abstract DatabaseServer server();
 
-    /** Settings for a place without names. */
+    /** Returns settings for a fresh, empty database or key prefix. */
     abstract DatabaseChoice emptyPlace() throws Exception;
 
-    /** Whether the database itself removes entries whose time is over; otherwise the filer does. */
+    /** Returns whether the database removes expired entries itself. If not, the filer does. */
     boolean removesWhatIsOver() {
         return true;
     }
@@ -53,7 +53,7 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
         store.close();
     }
 
-    /** What the filer needs of the database itself. */
+    /** Runs the row-level contract against the database itself. */
     @Nested
     class Rows extends FilerStoreContract {
         private DatabaseChoice place;
@@ -83,7 +83,7 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
         findEverything();
     }
 
-    /** Each would overwrite what the other did. */
+    /** Two filers would overwrite each other's changes. */
     @Test
     void refusesASecondFiler() throws IOException {
         assertThatThrownBy(() -> Databases.open(choice)).isInstanceOf(IOException.class).hasMessageContaining("another filer");
@@ -119,7 +119,7 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
         assertThat(store.lastNumber(Journal.EVENTS)).isEqualTo(3);
     }
 
-    /** The server is away for good here, so this is the last test that the place sees. */
+    /** The server stays down until the test restarts it, so this is the last test to use this database. */
     @Test
     void namesAServerThatIsAway() throws Exception {
         put("/a/f", 1);
@@ -134,12 +134,12 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
             server().killAndStart();
         }
         Await.until("the store responds again", Duration.ofSeconds(60), () -> store.find(path("/a/f")).isPresent());
-        // A change that failed is there as a whole or not at all; the next one works.
+        // A failed change is applied either completely or not at all, and the next one succeeds.
         put("/a/h", 1);
         assertThat(names("/a", NameRange.startingWith("h"))).containsExactly("h");
     }
 
-    /** It takes half a minute to see that, so this is left to files/namespace/real-databases. */
+    /** Detecting this takes 30 seconds, so the test runs only from files/namespace/real-databases. */
     @Test
     @EnabledIfSystemProperty(named = "kelp.cassandra", matches = ".+")
     void namesAServerThatDoesNotAnswer() throws Exception {
@@ -156,7 +156,7 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
             put("/a/h", 1);
             return true;
         });
-        // The change that got no answer was made as a whole, or not at all.
+        // The change that got no response was applied either completely or not at all.
         assertThat(names("/a", NameRange.ALL)).contains("f", "h");
     }
 

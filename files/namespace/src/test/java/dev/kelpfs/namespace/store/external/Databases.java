@@ -7,11 +7,15 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Map;
 
-/** Opens stores in databases as a filer does. */
+/** Opens database-backed stores the way a filer does. */
 final class Databases {
     private Databases() {}
 
-    /** @param settings as {@code filer.toml} has them in the section of that type */
+    /**
+     * Returns the database choice for a store type.
+     *
+     * @param settings the keys from that type's section of {@code filer.toml}
+     */
     static DatabaseChoice choice(String type, Map<String, String> settings) {
         return choice(StoreSettings.of(type, settings));
     }

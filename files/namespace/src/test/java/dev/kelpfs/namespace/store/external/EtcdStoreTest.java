@@ -56,11 +56,11 @@ class EtcdStoreTest extends DatabaseStoreContract {
         return false;
     }
 
-    /** Source: docs/protocol/filer.md, Stored entries. */
+    /** Checks the key layout. Source: docs/protocol/filer.md, Stored entries. */
     @Test
     void hasTheLayoutOfTheReference() throws IOException {
         put("/a/f", 1);
-        // Without a prefix, the keys are seen as they are.
+        // Bypass the key prefix to see the raw keys.
         try (FilerStore raw = choice("p").open()) {
             String key = prefix.substring(1) + "/a\0f";
             assertThat(raw.value(key.getBytes(UTF_8)))
@@ -68,7 +68,7 @@ class EtcdStoreTest extends DatabaseStoreContract {
         }
     }
 
-    /** Its transactions have no effect any more, also those that are on their way. */
+    /** The old filer is fenced: its transactions have no effect, including those already in flight. */
     @Test
     void stopsWritingWhenAnotherFilerTookItsPlace() throws IOException {
         put("/a/f", 1);

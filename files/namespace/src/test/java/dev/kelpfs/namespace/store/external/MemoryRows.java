@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A database in memory that makes one row at a time. Connections to it may break: the filer's process dies at one of its writes, or the
- * database is away.
+ * An in-memory database that writes one row at a time. Its connections can be broken to simulate a filer crash at a
+ * given write, or a database outage.
  */
 public final class MemoryRows {
     private final Map<String, TreeMap<String, byte[]>> directories = new HashMap<>();
@@ -28,22 +28,26 @@ public final class MemoryRows {
     private final int maxAtomicChanges;
     private int maxValueBytes = Integer.MAX_VALUE;
 
-    /** @param mostTogether how many changes it makes as a whole */
+    /**
+     * Creates an empty database.
+     *
+     * @param maxAtomicChanges the maximum number of changes that are applied atomically
+     */
     public MemoryRows(int maxAtomicChanges) {
         this.maxAtomicChanges = maxAtomicChanges;
     }
 
-    /** Refuses larger values from now on. */
+    /** Rejects larger values from now on. */
     public synchronized void limitValues(int maxBytes) {
         maxValueBytes = maxBytes;
     }
 
-    /** A connection that breaks at a write, counted from 1; everything before it is made. */
+    /** Returns a connection that breaks at the given one-based write. All earlier writes are applied. */
     public Connection connect(long lastWrite) {
         return new Connection(lastWrite);
     }
 
-    /** The names in it, as a filer that starts now finds them. */
+    /** Opens the metadata store as a newly started filer would. */
     public EntryStore open() throws IOException {
         return open(connect(Long.MAX_VALUE));
     }
@@ -52,7 +56,7 @@ public final class MemoryRows {
         return new ExternalStore(new PathDatabases(connection, Map.of()), InstantSource.system(), Ticker.system());
     }
 
-    /** One connection. */
+    /** A connection to the database. */
     public final class Connection implements FilerStore {
         private volatile long lastWrite;
         private volatile long writes;
@@ -64,20 +68,21 @@ public final class MemoryRows {
             this.lastWrite = lastWrite;
         }
 
-        /** How many rows were written, and the one at which it broke. */
+        /** Returns the number of writes, including the one at which the connection broke. */
         public long writes() {
             return writes;
         }
 
-        /** How many rows were asked for at most, each time that a directory was listed. */
+        /** Returns the row limit of each directory listing so far. */
         List<Integer> pages() {
             return pages;
         }
 
         /**
-         * The directory of each row that is put from now on, in order. Read it when nothing writes.
+         * Starts recording the directory of each row that is put, in order. Read the list only while nothing is
+         * writing.
          *
-         * @param yielding rows of this directory let other threads write first, for a moment
+         * @param yielding puts in this directory pause briefly to let other threads write first
          */
         List<String> recordDirectories(String yielding) {
             synchronized (MemoryRows.this) {
@@ -91,7 +96,7 @@ public final class MemoryRows {
             return writes >= lastWrite;
         }
 
-        /** Breaks it after so many more writes. */
+        /** Breaks the connection after this many more writes. */
         public void breakAfter(long more) {
             lastWrite = writes + more + 1;
         }

@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The contract over a database that can do very little: it makes one row at a time. */
+/** Runs the contract against a minimal database that writes only one row at a time. */
 class MemoryRowsTest extends EntryStoreContract {
     private final MemoryRows rows = new MemoryRows(1);
     private final MemoryRows.Connection connection = rows.connect(Long.MAX_VALUE);
@@ -37,7 +37,7 @@ class MemoryRowsTest extends EntryStoreContract {
         return store;
     }
 
-    /** The database goes away in the middle of a change, for a while. */
+    /** The database is temporarily unavailable in the middle of a change. */
     @Test
     void completesAChangeWhenTheDatabaseIsBack() throws IOException {
         put("/a/f", 1);
@@ -60,7 +60,9 @@ class MemoryRowsTest extends EntryStoreContract {
         });
     }
 
-    /** A recorded change is completed before anything else, so what the database refuses must never be recorded. */
+    /**
+     * A recorded change is replayed before anything else, so a change that the database rejects must never be recorded.
+     */
     @Test
     void refusesAChangeThatTheDatabaseCannotHold() throws IOException {
         put("/a/f", 1);
@@ -84,7 +86,10 @@ class MemoryRowsTest extends EntryStoreContract {
         assertThat(another.find(path("/a/g"))).contains(fitting);
     }
 
-    /** The parts of a refused group are made one by one. A reader that sees a later event first would never read the one before. */
+    /**
+     * The changes of a rejected group are applied one by one. A reader that saw a later event first would never read
+     * the earlier one.
+     */
     @Test
     void showsNoEventThatIsStillOnItsWay() throws IOException {
         rows.limitValues(600_000);
@@ -98,10 +103,10 @@ class MemoryRowsTest extends EntryStoreContract {
         assertThat(events()).containsExactly(5L);
     }
 
-    /** Whatever the write at which the process dies: a change with a large row is made as a whole or not at all. */
+    /** Whichever write the process crashes at, a change with a large row is applied completely or not at all. */
     @Test
     void makesALargeRowTogetherWithTheOthersOfItsChange() throws IOException {
-        // Both are so large that the records of the change have several parts.
+        // Both are large enough that the change record spans several parts.
         Entry old = entry("f", 1).toBuilder().setContent(ByteString.copyFrom(new byte[600_000])).build();
         Entry large = entry("f", 2).toBuilder().setContent(ByteString.copyFrom(new byte[700_000])).build();
         boolean isMade = false;
@@ -129,7 +134,7 @@ class MemoryRowsTest extends EntryStoreContract {
     void leavesNoRecordBehindAfterAnOrderlyEnd() throws IOException {
         put("/a/f", 1);
         store.close();
-        // Another program changes the same database meanwhile.
+        // Another process changes the same database in the meantime.
         EntryStore other = rows.open();
         other.apply(List.of(new StoreChange.Put(path("/a/f"), entry("f", 2))));
         other.close();
@@ -137,7 +142,7 @@ class MemoryRowsTest extends EntryStoreContract {
         assertThat(connection.find("kelp.change", "open")).isEmpty();
     }
 
-    /** A filer of SeaweedFS took over after a crash, so the record of the last change is out of date. */
+    /** A SeaweedFS filer took over after a crash, so the record of the last change is stale. */
     @Test
     void doesNotRepeatAChangeAfterAnotherFilerWrote() throws IOException {
         put("/a/f", 1);
@@ -151,7 +156,7 @@ class MemoryRowsTest extends EntryStoreContract {
         return new RowChange.Put(directory, name, new byte[0], 0);
     }
 
-    /** Readers see all contents at the new place, whatever the moment, also after a crash in the middle. */
+    /** Readers see all contents at the new path at all times, even after a crash midway. */
     @Test
     void movesALargeDirectoryInTheBackground() throws Exception {
         List<StoreChange> puts = new ArrayList<>(List.of(new StoreChange.Put(path("/a"), entry("a", 7))));
@@ -170,7 +175,7 @@ class MemoryRowsTest extends EntryStoreContract {
         assertThat(connection.writes()).isGreaterThan(before);
         requireContents(names);
 
-        // The next process goes on.
+        // The next process resumes the move.
         store = rows.open();
         requireContents(names);
         store.settle(path("/b"));
@@ -183,7 +188,10 @@ class MemoryRowsTest extends EntryStoreContract {
         assertThat(names("/a", NameRange.ALL)).isEmpty();
     }
 
-    /** A note that is written after its move has ended would be followed at the next start, for a new directory of the old name. */
+    /**
+     * A move record written after its move had finished would be replayed on the next start, against a new directory
+     * with the old name.
+     */
     @Test
     void movesNothingBeforeTheNoteOfTheMoveIsWritten() throws IOException {
         List<StoreChange> puts = new ArrayList<>(List.of(new StoreChange.Put(path("/a"), entry("a", 7))));

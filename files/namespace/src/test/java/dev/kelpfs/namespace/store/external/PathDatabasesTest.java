@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The contract over two databases, of which the second one has everything below {@code /a}. */
+/** Runs the contract against two databases, where the second holds everything under {@code /a}. */
 class PathDatabasesTest extends EntryStoreContract {
     private static final int TOGETHER = 1000;
 
@@ -31,7 +31,7 @@ class PathDatabasesTest extends EntryStoreContract {
     }
 
     private EntryStore open(MemoryRows.Connection below) throws IOException {
-        // Time stands still: a database that takes long to fail is left alone for some seconds.
+        // Freeze time, because a database that is slow to fail is skipped for a few seconds.
         Ticker still = () -> 0;
         return new ExternalStore(new PathDatabases(main.connect(Long.MAX_VALUE), Map.of("/a", below)), InstantSource.system(), still);
     }
@@ -49,7 +49,7 @@ class PathDatabasesTest extends EntryStoreContract {
         assertThat(store.find(path("/b"))).isPresent();
     }
 
-    /** Whatever the row at which it goes away: others go on, and the change is made as a whole or not at all. */
+    /** Whichever row the database fails at, other changes proceed, and this one is applied completely or not at all. */
     @Test
     void aDatabaseThatGoesAwayInTheMiddleHoldsUpNobodyElse() throws IOException {
         for (String directory : List.of("/a", "/d", "/a/d")) put(directory, 7);
@@ -60,7 +60,7 @@ class PathDatabasesTest extends EntryStoreContract {
             put("/b" + rows, 7);
             requireContents(List.of("f", "g"), List.of());
             connection.mend();
-            // What follows is done by this filer, or by the next one.
+            // Alternate between continuing with this filer and with a restarted one.
             if (rows % 2 == 0) store = open(connection);
             put("/a/c", rows + 1);
             assertThat(connection.list("/d", "", false, 10)).extracting(Row::name).containsExactly("f", "g");
@@ -71,7 +71,11 @@ class PathDatabasesTest extends EntryStoreContract {
         assertThat(connection.list("/d", "", false, 10)).isEmpty();
     }
 
-    /** @param rows after which the other database is away */
+    /**
+     * Attempts the move and returns whether it completed.
+     *
+     * @param rows the number of rows after which the second database becomes unavailable
+     */
     private boolean isMovedBefore(int rows) {
         connection.breakAfter(rows);
         try {

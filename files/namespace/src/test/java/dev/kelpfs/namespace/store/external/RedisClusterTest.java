@@ -21,7 +21,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol.Command;
 
-/** Three servers, each with a third of the keys. */
+/** Tests a Redis cluster of three servers, each with a third of the slots. */
 class RedisClusterTest extends FilerStoreContract {
     private static final int SLOTS = 16_384;
     private static final List<RedisServer> SERVERS = new ArrayList<>();
@@ -70,7 +70,7 @@ class RedisClusterTest extends FilerStoreContract {
         return store;
     }
 
-    /** The connections that the store kept are broken then. */
+    /** The restart breaks the store's pooled connections. */
     @Test
     void worksOnAfterOneServerWasKilledAndStarted() throws Exception {
         List<RowChange> files = new ArrayList<>();

@@ -21,7 +21,7 @@ import redis.clients.jedis.Jedis;
 
 @ExtendWith(TestDirectories.class)
 class RedisSentinelTest {
-    /** The first server dies, the sentinel puts its replica in charge, and the filer finds it by itself. */
+    /** The primary dies, the sentinel promotes its replica, and the filer fails over automatically. */
     @Test
     void followsTheServerInCharge(TestDirectory directory) throws Exception {
         try (RedisServer first = RedisServer.start(Files.createDirectory(directory.resolve("first")))) {

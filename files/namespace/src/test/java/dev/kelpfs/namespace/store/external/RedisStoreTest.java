@@ -54,7 +54,7 @@ class RedisStoreTest extends DatabaseStoreContract {
         return Databases.choice("redis2", Map.of("address", server.address(), "keyPrefix", prefix));
     }
 
-    /** The older layout has no order of names. */
+    /** Tests the older layout, which does not order names. */
     @Nested
     class PlainSets extends FilerStoreContract {
         private final String place = "old" + ++places + ":";
@@ -65,7 +65,7 @@ class RedisStoreTest extends DatabaseStoreContract {
         }
     }
 
-    /** Source: docs/protocol/filer.md, Stored entries. */
+    /** Checks the key layout. Source: docs/protocol/filer.md, Stored entries. */
     @Test
     void hasTheLayoutOfTheReference() throws IOException {
         put("/a", 7);
@@ -78,7 +78,7 @@ class RedisStoreTest extends DatabaseStoreContract {
         }
     }
 
-    /** A sorted set of all names would take more memory than one server has. */
+    /** A sorted set of all names would not fit in one server's memory. */
     @Test
     void keepsSuperLargeDirectoriesWithoutAList() throws IOException {
         DatabaseChoice place = Databases.choice("redis2", Map.of(
@@ -99,7 +99,7 @@ class RedisStoreTest extends DatabaseStoreContract {
                     .isInstanceOf(IOException.class).hasMessageContaining("superLargeDirectories");
             assertThatThrownBy(() -> large.requireLists(path("/a"))).as("a recursive delete would be only partial")
                     .isInstanceOf(IOException.class).hasMessageContaining("superLargeDirectories");
-            // So many that their contents would be moved in the background.
+            // Add enough entries that they would be moved in the background.
             List<StoreChange> many = new ArrayList<>(List.of(new StoreChange.Put(path("/a"), entry("a", 7))));
             for (int i = 0; i < 1100; i++) many.add(new StoreChange.Put(path("/a/f" + i), entry("f" + i, 100)));
             large.apply(many);
@@ -110,7 +110,7 @@ class RedisStoreTest extends DatabaseStoreContract {
         }
     }
 
-    /** Its transactions are discarded by the server, also those that are on their way. */
+    /** The server discards the fenced filer's transactions, including those already in flight. */
     @Test
     void stopsWritingWhenAnotherFilerTookItsPlace() throws IOException {
         put("/a/f", 1);
@@ -136,7 +136,7 @@ class RedisStoreTest extends DatabaseStoreContract {
                     new StoreChange.Delete(path("/a/f")), new StoreChange.Append(Journal.EVENTS, 5, ByteString.copyFromUtf8("deleted"))));
             assertThat(names("/a", NameRange.ALL)).isEmpty();
             assertThat(store().lastNumber(Journal.EVENTS)).isEqualTo(5);
-            // A filer can start, too, but not if files are dropped at random.
+            // A filer can start too, unless the eviction policy could drop files.
             DatabaseChoice place = Databases.choice("redis2", Map.of("address", server.address(), "keyPrefix", "full" + prefix));
             Databases.open(place).close();
             redis.configSet("maxmemory-policy", "allkeys-lru");

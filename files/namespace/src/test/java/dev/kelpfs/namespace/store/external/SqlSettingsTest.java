@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** The keys that {@code weed scaffold} of SeaweedFS sets for a database. */
+/** Tests the database keys that SeaweedFS's {@code weed scaffold} generates. */
 class SqlSettingsTest {
     @Test
     void anAddressInOneLineIsUnderstood() {

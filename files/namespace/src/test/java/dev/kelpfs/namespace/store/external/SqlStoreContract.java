@@ -21,7 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** What holds for databases that have a table for each bucket. */
+/** Contract tests for databases with one table per bucket. */
 abstract class SqlStoreContract extends DatabaseStoreContract {
     abstract SqlServer sql();
 
@@ -40,7 +40,7 @@ abstract class SqlStoreContract extends DatabaseStoreContract {
         return false;
     }
 
-    /** The older layout has one table for everything. */
+    /** Tests the older layout, which has a single table. */
     @Nested
     class OneTable extends FilerStoreContract {
         private DatabaseChoice place;
@@ -58,7 +58,7 @@ abstract class SqlStoreContract extends DatabaseStoreContract {
         }
     }
 
-    /** Source: docs/protocol/filer.md, Stored entries. */
+    /** Checks the table layout. Source: docs/protocol/filer.md, Stored entries. */
     @Test
     void hasTheLayoutOfTheReference() throws Exception {
         put("/a/f", 1);
@@ -66,7 +66,7 @@ abstract class SqlStoreContract extends DatabaseStoreContract {
         put("/buckets/photos", 7);
         put("/buckets/photos/x", 7);
         put("/buckets/photos/x/f", 2);
-        // The number is the first eight bytes of the MD5 of the directory.
+        // The number is the first eight bytes of the directory's MD5.
         assertThat(rows("filemeta WHERE directory LIKE '/%'"))
                 .containsExactlyInAnyOrder(
                         "448519926783584983 /a f", "7378810950367401542 / buckets", "6793468351665586313 /buckets photos");

@@ -45,7 +45,7 @@ class SqliteStoreTest extends EntryStoreContract {
         assertThat(directory.resolve("filer.db")).exists();
     }
 
-    /** What the filer needs of the database itself. */
+    /** Runs the row-level contract against the database itself. */
     @Nested
     class Rows extends FilerStoreContract {
         @Override

@@ -17,8 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The database in the resources was written by github.com/syndtr/goleveldb v1.0.0 with small tables: 400 keys were put or deleted in six
- * rounds, in the last one only those with even numbers. It has tables on two levels, and the latest changes in a log.
+ * Tests reading a database written by github.com/syndtr/goleveldb v1.0.0 with small tables. In the fixture, 400 keys
+ * were put or deleted in six rounds, the last of which touched only even keys. It has tables on two levels, and the
+ * latest changes are in a log.
  */
 class LevelDbTest {
     private static final int KEYS = 400;
@@ -45,7 +46,7 @@ class LevelDbTest {
         assertThat(read()).isEqualTo(expected);
     }
 
-    /** The filer was killed while it wrote. */
+    /** Simulates a filer that was killed during a write. */
     @Test
     void aLogMayEndInTheMiddleOfAChange() throws IOException {
         Path log = directory.resolve("000033.log");

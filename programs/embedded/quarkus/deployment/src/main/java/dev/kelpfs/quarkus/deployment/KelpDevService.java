@@ -12,14 +12,15 @@ import java.util.Map;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
- * Starts a Kelp with the first start of an application, in this JVM, and keeps it with its data when the application is loaded anew. The
- * application finds it by the settings {@code kelp.endpoint}, {@code kelp.access-key}, {@code kelp.secret-key} and {@code kelp.region}.
- * {@code kelp.dev.buckets} names the buckets to begin with. Nothing is started if {@code kelp.endpoint} is set.
+ * Starts Kelp in this JVM when the application first starts, and keeps it and its data across reloads. The application
+ * finds it through the properties {@code kelp.endpoint}, {@code kelp.access-key}, {@code kelp.secret-key} and
+ * {@code kelp.region}. {@code kelp.dev.buckets} lists the initial buckets. Nothing is started if {@code kelp.endpoint}
+ * is set.
  */
 public final class KelpDevService {
     private static final String ENDPOINT = "kelp.endpoint";
     private static final Object LOCK = new Object();
-    /** Null until the first start; guarded by LOCK. */
+    /** Null until the first start. Guarded by {@code LOCK}. */
     private static RunningDevService running;
 
     @BuildStep(onlyIf = IsDevServicesSupportedByLaunchMode.class)

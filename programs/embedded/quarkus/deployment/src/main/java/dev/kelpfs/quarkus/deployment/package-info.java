@@ -1,2 +1,2 @@
-/** A Kelp in the dev mode of Quarkus, and in its tests. */
+/** Runs Kelp in Quarkus dev mode and in Quarkus tests. */
 package dev.kelpfs.quarkus.deployment;
